@@ -1,5 +1,6 @@
 import type { Millis, Unit } from '../base/units.ts'
 import type { Tone } from '../machine/part.ts'
+import type { Challenge } from './challenge.ts'
 import type { Chart, Metric, Probe, ReferenceLine, Series, XYPlot } from './chart.ts'
 import type { Act, Highlight, View } from './lab.ts'
 import type {
@@ -15,6 +16,7 @@ import type {
   TraceParam,
   Values,
 } from './param.ts'
+import type { Preset } from './preset.ts'
 import type { ProbeScope } from './probe-scope.ts'
 
 // Builders for lab declarations. Each returns plain data as defined by the lab contract.
@@ -184,6 +186,18 @@ export function act<P extends Params, Event>(
   return { group: name, label, help, ...rest, ...(args && { args: group(name, args) }) }
 }
 
+type WithOptional<T, Keys extends keyof T> = Omit<T, Keys> & Partial<Pick<T, Keys>>
+
+/** Declares a lab's presets. Unless it says otherwise, a preset has the default parameters, no acts and the seed 1. */
+export const definePresets = <P extends Params>(
+  presets: readonly WithOptional<Preset<P>, 'params' | 'acts' | 'seed'>[],
+): readonly Preset<P>[] => presets.map((preset) => ({ params: {}, acts: [], seed: 1, ...preset }))
+
+/** Declares a lab's challenges. Unless it says otherwise, a challenge has no acts and runs on the seeds 1 to 5. */
+export const defineChallenges = <P extends Params>(
+  challenges: readonly WithOptional<Challenge<P>, 'acts' | 'seeds'>[],
+): readonly Challenge<P>[] => challenges.map((challenge) => ({ acts: [], seeds: [1, 2, 3, 4, 5], ...challenge }))
+
 const probeBuilder =
   (kind: 'level' | 'count', covers: ProbeScope['covers']) =>
   <P extends Params, World>(label: string, unit: Unit, read: Probe<P, World>['read']): Probe<P, World> => ({
@@ -200,6 +214,8 @@ export const gauge = probeBuilder('level', 'now')
 export const runStatistic = probeBuilder('level', 'run')
 /** Declares a sum of failures or responses, which charts show as it is. */
 export const runTotal = probeBuilder('level', 'total')
+/** Declares a sum that also grows in health, such as cost or accepted writes, which charts show as it is. */
+export const usageTotal = probeBuilder('level', 'usage')
 /** Declares a monotonic counter of failures or responses, which charts show as a rate per second. */
 export const counter = probeBuilder('count', 'total')
 /** Declares a monotonic counter that also grows in health, such as requests or messages. */

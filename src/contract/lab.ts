@@ -193,7 +193,7 @@ export interface Warning<P extends Params> {
   /** Describes the problem. `{name}` is replaced by a parameter value. */
   readonly text: string
   /** Acts of the demonstration run. */
-  readonly acts: readonly PlannedAct[]
+  readonly acts?: readonly PlannedAct[]
   /** The failure that the demonstration run reaches by `until`. `message` describes it. */
   readonly failure: Condition
   readonly until: Millis

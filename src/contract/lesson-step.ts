@@ -160,8 +160,8 @@ export interface Still<P extends Params = Params> extends LearnerMove<P> {
 
 /** One way to miss a goal. */
 export interface Miss {
-  /** This explanation is shown if all of these hold at the end of the run and no earlier one applies. */
-  readonly when: readonly Claim[]
+  /** This explanation is shown if no earlier one applies, and all of these, if any, hold at the end of the run. */
+  readonly when?: readonly Claim[]
   /**
    * What went wrong and why. It must be true of every run that reaches it. `{name}` is a value at the end of the run.
    * In a diagram task, `{state}` is the name of the learner's state at `showAt`.
@@ -173,8 +173,8 @@ export interface Miss {
 
 /** One way to miss a lesson step's goal. */
 export interface TurnMiss<P extends Params = Params> extends Miss {
-  /** A plausible move that gets this explanation. `{}` is the run as the step opens it. */
-  readonly example: LearnerMove<P>
+  /** A plausible move that gets this explanation. Defaults to the run as the step opens it. */
+  readonly example?: LearnerMove<P>
 }
 
 /** A goal that the learner reaches with the step's controls. The step's `claims` define it, and `result` confirms it. */

@@ -78,9 +78,12 @@ export function estimateMean(replications: number, measure: () => number): Estim
 
 /** The input of `defineTheory`. Coordinate names are inferred from `x` and `curves`. */
 interface TheoryDefinition<X extends string, C extends string>
-  extends Omit<Theory, 'x' | 'curves' | 'expected' | 'measure'> {
+  extends Omit<Theory, 'x' | 'curves' | 'expected' | 'measure' | 'replications'> {
   readonly x: Theory['x'] & { readonly name: X }
-  readonly curves: readonly Readonly<Record<C, number>>[]
+  /** Defaults to one curve, without further coordinates. */
+  readonly curves?: readonly Readonly<Record<C, number>>[]
+  /** Defaults to 1. */
+  readonly replications?: number
   readonly expected: (at: Readonly<Record<X | C, number>>) => number
   /** Runs one replication. */
   readonly once: (at: Readonly<Record<X | C, number>>, random: Random) => number
@@ -89,15 +92,17 @@ interface TheoryDefinition<X extends string, C extends string>
 /**
  * Declares a theoretical result that is measured by independent runs. Evaluating it throws if a coordinate is missing.
  */
-export function defineTheory<const X extends string, const C extends string>({
+export function defineTheory<const X extends string, const C extends string = never>({
   expected,
   once,
   ...messages
 }: TheoryDefinition<X, C>): Theory {
-  const names = [messages.x.name, ...Object.keys(messages.curves[0] ?? {})]
+  const names = [messages.x.name, ...Object.keys(messages.curves?.[0] ?? {})]
   const options = (at: Readonly<Record<string, number>>) =>
     Object.fromEntries(names.map((name) => [name, coordinate(at, name)])) as Readonly<Record<X | C, number>>
   return {
+    curves: [{}],
+    replications: 1,
     ...messages,
     expected: (at) => expected(options(at)),
     measure: (at, replications, random) => estimateMean(replications, () => once(options(at), random)),

@@ -20,7 +20,7 @@ export function demonstrateWarning(
   settings: object,
   seed = 1,
 ): WarningDemonstration | undefined {
-  const { acts, failure, until } = warning
+  const { acts = [], failure, until } = warning
   const params = applyDependentBounds(lab.params, { ...defaults(lab.params as Params), ...settings })
   const scenario = { lab: lab.id, semantics: lab.semantics, seed, params, acts }
   const versus = warning.fix as object as Scenario['params']

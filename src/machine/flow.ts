@@ -46,7 +46,8 @@ interface Feedback<N extends string, G extends string> {
 export interface FlowDeclaration<N extends string, E extends string, G extends string = string> {
   readonly title: string
   readonly rows?: NodeRows
-  readonly direction: 'TB' | 'LR'
+  /** Defaults to left to right. */
+  readonly direction?: 'TB' | 'LR'
   /** Characters per line of a node when drawn from left to right, for a long chain that would not fit otherwise. */
   readonly wideWrap?: number
   /** The name of what passes through the flow, such as "Call". The request path shows it as "Call 291". */
@@ -97,7 +98,7 @@ export function defineFlow<N extends string, E extends string>(declaration: Flow
     kind: 'flow',
     title: declaration.title,
     rows: declaration.rows,
-    direction: declaration.direction,
+    direction: declaration.direction ?? 'LR',
     wideWrap: declaration.wideWrap,
     subject: declaration.subject,
     groups: declaration.groups ?? {},

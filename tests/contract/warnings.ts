@@ -11,7 +11,7 @@ import type { ContractRule } from './rule.ts'
 const SEEDS = [1, 2, 3].slice(0, sampleSize(1, 3))
 
 function* findWarningErrors(lab: AnyLab, warning: Warning<Params>): Generator<string> {
-  const { acts, example, failure, param, fix, text, when } = warning
+  const { acts = [], example, failure, param, fix, text, when } = warning
   const declared: Params = lab.params
   const isTriggered = (set: object): boolean => {
     const params = { ...defaults(declared), ...set }

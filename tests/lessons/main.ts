@@ -42,7 +42,7 @@ function* describeStep(lab: AnyLab, step: LessonStep, result: DemonstrationResul
 
 /** Lists the verdict on each move that the tests try. */
 function* describeMoves(lab: AnyLab, step: LessonStep, turn: Turn): Iterable<string> {
-  for (const move of [turn.solution, ...turn.misses.map(({ example }) => example), ...listTrialMoves(lab, step)]) {
+  for (const move of [turn.solution, ...turn.misses.map(({ example = {} }) => example), ...listTrialMoves(lab, step)]) {
     const { report, result } = judgeMove(lab, step, move)
     yield `  ${JSON.stringify(move)} ${report.solved ? 'Goal met' : 'Not yet'}: ${report.text}`
     if (flags.values && move === turn.solution) yield* describeValues(result)

@@ -90,17 +90,21 @@ function* checkVerdict(lab: AnyLab, step: LessonStep, move: LearnerMove): Genera
 export function* checkTurn(lab: AnyLab, step: LessonStep, turn: Turn): Iterable<string> {
   if (!('at' in step.pauseAt)) return yield 'a step with a goal must pause at a fixed time'
   const { solution, misses } = turn
-  const errors = [solution, ...misses.map(({ example }) => example)].flatMap((move) => [...checkMove(lab, step, move)])
+  const errors = [solution, ...misses.map(({ example = {} }) => example)].flatMap((move) => [
+    ...checkMove(lab, step, move),
+  ])
   if (errors.length > 0) return yield* errors
   if (misses.length < 2) yield 'there are fewer than two misses'
   const { result } = judgeMove(lab, step, solution)
-  for (const claims of [step.claims, ...misses.map(({ when }) => when)]) yield* checkClaimNames(lab, claims, result)
+  for (const claims of [step.claims, ...misses.map(({ when = [] }) => when)])
+    yield* checkClaimNames(lab, claims, result)
   if ((yield* checkVerdict(lab, step, {})).solved) yield 'the goal is met before the learner acts'
   if (!(yield* checkVerdict(lab, step, solution)).solved) yield 'the solution does not meet the goal'
   if (step.why && !result.here.counts[step.why.part]) yield `${step.why.part} does not occur in the solution`
   for (const miss of misses) {
-    const report = yield* checkVerdict(lab, step, miss.example)
-    if (report.miss !== miss) yield `${JSON.stringify(miss.example)} gets another verdict: ${report.text}`
+    const { example = {} } = miss
+    const report = yield* checkVerdict(lab, step, example)
+    if (report.miss !== miss) yield `${JSON.stringify(example)} gets another verdict: ${report.text}`
   }
   for (const move of listTrialMoves(lab, step)) yield* checkVerdict(lab, step, move)
 }

@@ -104,7 +104,7 @@ export function claimHolds(claim: Claim, result: DemonstrationResult): boolean {
 
 /** Returns the first explanation whose claims all hold. */
 export const findMiss = <Each extends Miss>(misses: readonly Each[], result: DemonstrationResult): Each | undefined =>
-  misses.find(({ when }) => when.every((claim) => claimHolds(claim, result)))
+  misses.find(({ when = [] }) => when.every((claim) => claimHolds(claim, result)))
 
 /** Returns the indices of the options whose claims all hold. */
 export const findCorrectOptions = ({ options }: Prediction, result: DemonstrationResult): readonly number[] =>

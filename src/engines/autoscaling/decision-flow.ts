@@ -16,7 +16,6 @@ export const decisionFlow = defineFlow({
       '. startCooldown',
     ],
   },
-  direction: 'LR',
   subject: 'Evaluation',
   isControlLoop: true,
   nodes: decisionNodes,

@@ -5,7 +5,6 @@ import { hpaNodes } from './flow/hpa-nodes.ts'
 /** Flowchart of the Kubernetes HPA algorithm, from metrics to replica count. */
 export const hpaFlow = defineFlow({
   title: 'Horizontal Pod Autoscaler',
-  direction: 'LR',
   subject: 'Evaluation',
   isControlLoop: true,
   rows: {

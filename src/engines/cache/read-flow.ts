@@ -7,7 +7,6 @@ export const readFlow = defineFlow({
     wide: ['. . query', 'look free wait value', '. . old'],
     folded: ['look . value', 'free query', 'old . wait'],
   },
-  direction: 'LR',
   subject: 'Read',
   nodes: {
     look: { shape: 'start', label: 'Read', description: 'A reader looks up the key in the cache.' },

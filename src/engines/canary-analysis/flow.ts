@@ -5,7 +5,6 @@ const failureNumbers = ['check', 'bad', 'errors']
 /** Flowchart of one analysis check. Each `CheckOutcome` has an edge of the same name. */
 export const judgeFlow = defineFlow({
   title: 'Canary analysis check',
-  direction: 'LR',
   subject: 'Check',
   isControlLoop: true,
   nodes: {

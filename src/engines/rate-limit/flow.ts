@@ -41,7 +41,6 @@ export const multiTierFlow = defineFlow({
       'allow decision deny',
     ],
   },
-  direction: 'LR',
   subject: 'Request',
 
   nodes: multiTierNodes,

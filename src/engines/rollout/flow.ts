@@ -5,7 +5,6 @@ const again = { to: 'see', description: 'Every change triggers another reconcile
 /** Flowchart of the scaling decisions in one reconcile pass. */
 export const reconcileFlow = defineFlow({
   title: 'Reconcile pass',
-  direction: 'LR',
   subject: 'Pass',
   isControlLoop: true,
   nodes: {

@@ -6,7 +6,6 @@ const dropped = (label: string, description: string) =>
 /** A packet's path through the router onto the link. Each optional stage has a bypass edge. */
 export const packetFlow = defineFlow({
   title: 'Packet path',
-  direction: 'LR',
   subject: 'Packet',
   nodes: {
     arrival: { label: 'Packet', shape: 'start', description: 'A packet reaches the router.' },

@@ -1,12 +1,12 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
 
 const unguarded = { guard: 'none', tries: 1 } as const
 const nginx = { balance: 'roundRobin', guard: 'nginx', tries: 6, retryOn: 'noAnswer', budget: 'none' } as const
 
 /** Built-in scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'fast-failure',
     title: 'Failing fast',
@@ -20,7 +20,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 9000, set: { guard: 'breaker' } },
       { at: 16_000, do: 'heal' },
     ],
-    seed: 1,
     from: 1000,
     fault: ['break', 'heal'],
     pauseAt: { part: 'backend.barred', times: 1 },
@@ -44,7 +43,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 3000, do: 'noisy' },
       { at: 12_000, set: { userRate: 20 } },
     ],
-    seed: 1,
     fault: ['noisy', 'calm'],
     shows: { by: 15_000, parts: { 'gates.afterRefused': 4000, 'users.recover': 1 } },
   },
@@ -60,7 +58,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 13_000, set: { balance: 'leastConnections' } },
       { at: 25_000, set: { balance: 'peakEwma' } },
     ],
-    seed: 1,
     shows: { by: 28_000, parts: { 'tries.timesOut': 150, 'users.recover': 1 } },
   },
   {
@@ -71,7 +68,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'All traffic goes to whichever backend was recently fastest. From 15 s, peak EWMA also counts in-flight requests.',
     params: { ...unguarded, balance: 'latency' },
     acts: [{ at: 15_000, set: { balance: 'peakEwma' } }],
-    seed: 1,
     shows: { by: 20_000, parts: { 'tries.succeeds': 4000 } },
   },
   {
@@ -86,7 +82,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 3000, do: 'forge' },
       { at: 13_000, set: { gateOrder: 'twoWalls', addressRate: 100 } },
     ],
-    seed: 1,
     fault: ['forge', 'calm'],
     shows: { by: 16_000, parts: { 'gates.overloaded': 5000, 'gates.beforeRefused': 2000, 'users.recover': 1 } },
   },
@@ -102,7 +97,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 20_000, set: { tries: 2 } },
       { at: 24_000, do: 'poison' },
     ],
-    seed: 1,
     fault: ['poison'],
     shows: { by: 25_000, parts: { 'tries.spreads': 4, 'tries.crashes': 4, 'tries.nobody': 2000 } },
   },
@@ -127,7 +121,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 10_000, do: 'heal' },
       { at: 30_000, set: { budget: 'finagle' } },
     ],
-    seed: 1,
     speed: 2,
     shows: { by: 42_000, parts: { 'tries.retries': 14_000, 'tries.noBudget': 500, 'users.recover': 1 } },
   },
@@ -139,7 +132,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'From 3 s, tokens are signed with a new key. Rejections grow until the gateway refreshes its keys at 20 s.',
     params: { keysEvery: 20_000 },
     acts: [{ at: 3000, do: 'newKey' }],
-    seed: 1,
     fault: ['newKey'],
     shows: { by: 22_000, parts: { 'gates.invalid': 500, 'users.recover': 1 } },
   },
@@ -157,7 +149,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 12_000, set: { backend4: 'fails', backend5: 'fails', backend6: 'fails' } },
       { at: 16_000, do: 'heal' },
     ],
-    seed: 1,
     shows: { by: 21_000, parts: { 'backend.panics': 4, 'backend.calms': 4, 'backend.returns': 1 } },
   },
   {
@@ -172,7 +163,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 4000, set: { backends: 6 } },
       { at: 14_000, set: { maxConnectionAge: 15_000 } },
     ],
-    seed: 1,
     shows: { by: 20_000, parts: { 'tries.succeeds': 4000 } },
   },
   {
@@ -200,10 +190,8 @@ export const presets: readonly Preset<typeof params>[] = [
       mostEjected: 0.5,
       failTimeout: 5000,
     },
-    acts: [],
-    seed: 1,
     from: 2000,
     fault: ['break', 'heal'],
     shows: { by: 10_000, parts: { 'tries.succeeds': 70 } },
   },
-]
+])

@@ -7,7 +7,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     param: 'tryTimeout',
     when: ({ serviceTime, tryTimeout }) => tryTimeout > 0 && tryTimeout <= serviceTime,
     text: 'A healthy backend takes {serviceTime} on average, so many normal attempts will exceed this timeout.',
-    acts: [],
     failure: { part: 'tries.timesOut', times: 20 },
     until: 10_000,
     message: 'Twenty attempts timed out although the backends are healthy.',

@@ -1,3 +1,4 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
 import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
@@ -25,7 +26,7 @@ const playParams: Preset<typeof params>['params'] = {
 }
 
 /** Built-in scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'flapping',
     title: 'No cooldown, slow startup',
@@ -44,7 +45,6 @@ export const presets: readonly Preset<typeof params>[] = [
       startInstances: 5,
       maxInstances: 30,
     },
-    acts: [],
     seed: 4,
     speed: 20,
     fault: ['surge'],
@@ -68,8 +68,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'The load quadruples over five minutes. Whenever CPU exceeds 80%, the autoscaler adds one instance and ' +
       'starts a cooldown.',
     params: { evaluatePeriod: 5000, metricPeriod: 5000, cooldownUp: 30_000, cooldownDown: 30_000, startUp: 15_000 },
-    acts: [],
-    seed: 1,
     speed: 20,
     shows: {
       by: 300_000,
@@ -92,7 +90,6 @@ export const presets: readonly Preset<typeof params>[] = [
       spikeTime: 180_000,
       maxInstances: 16,
     },
-    acts: [],
     seed: 2,
     speed: 20,
     shows: {
@@ -114,7 +111,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'The load is 10x from 1:00 to 4:00. Adding one instance every three minutes is too slow, so most requests fail.',
     params: { loadShape: 'spike', rate: 250, peakFactor: 10, period: 60_000, spikeTime: 180_000, maxInstances: 30 },
-    acts: [],
     seed: 2,
     speed: 20,
     shows: { by: 300_000, parts: { 'machine.exceeds': 1, 'decision.skips': 8 } },
@@ -138,7 +134,6 @@ export const presets: readonly Preset<typeof params>[] = [
       startInstances: 4,
       startUp: 45_000,
     },
-    acts: [],
     seed: 3,
     speed: 50,
     shows: {
@@ -208,8 +203,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'Three instances serve a steady load. The autoscaler adds or removes two at a time, and each takes 15 s to start.',
     params: playParams,
-    acts: [],
-    seed: 1,
     speed: 10,
     from: 30_000,
     fault: ['outage'],
@@ -234,11 +227,10 @@ export const presets: readonly Preset<typeof params>[] = [
       cooldownUp: 0,
       cooldownDown: 0,
     },
-    acts: [],
     seed: 2,
     speed: 10,
     from: 30_000,
     fault: ['surge'],
     shows: { by: 60_000, parts: { 'decision.between': 2 } },
   },
-]
+])

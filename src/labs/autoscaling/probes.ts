@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { withScope } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, withScope } from '../../contract/declare.ts'
 import { countByPhase, type InstancePhase } from '../../engines/autoscaling/fleet.ts'
 import { predictLoad } from '../../engines/autoscaling/forecast.ts'
 import { forecastConfig } from './model/config.ts'
@@ -15,37 +15,16 @@ type ScalingProbe = Probe<typeof params, ScalingWorld>
 
 const HOUR: Millis = 3_600_000
 
-const requests = (name: 'arrived' | 'served' | 'refused' | 'gaveUp', label: string): ScalingProbe => ({
-  label,
-  unit: 'requests',
-  kind: 'count',
-  covers: 'total',
-  read: ({ traffic }) => traffic[name],
-})
+const requests = (name: 'arrived' | 'served' | 'refused' | 'gaveUp', label: string): ScalingProbe =>
+  counter(label, 'requests', ({ traffic }) => traffic[name])
 
-const inPhase = (phase: InstancePhase, label: string): ScalingProbe => ({
-  label,
-  unit: 'instances',
-  kind: 'level',
-  covers: 'now',
-  read: ({ fleet }) => countByPhase(fleet)[phase],
-})
+const inPhase = (phase: InstancePhase, label: string): ScalingProbe =>
+  gauge(label, 'instances', ({ fleet }) => countByPhase(fleet)[phase])
 
-const latency = (share: number, label: string): ScalingProbe => ({
-  label,
-  unit: 'ms',
-  kind: 'level',
-  covers: 'now',
-  read: (world, _, now) => latencyQuantile(world.latency, share, now),
-})
+const latency = (share: number, label: string): ScalingProbe =>
+  gauge(label, 'ms', (world, _, now) => latencyQuantile(world.latency, share, now))
 
-const plainCount = (label: string, read: ScalingProbe['read']): ScalingProbe => ({
-  label,
-  unit: '',
-  kind: 'level',
-  covers: 'now',
-  read,
-})
+const plainCount = (label: string, read: ScalingProbe['read']): ScalingProbe => gauge(label, '', read)
 
 /** Number of requests that were served, were rejected or timed out. */
 const ended = ({ served, refused, gaveUp }: Traffic): number => served + refused + gaveUp
@@ -56,74 +35,33 @@ export const probes = {
   served: withScope({ covers: 'usage' }, requests('served', 'Served')),
   refused: withScope({ omits: 'gaveUp' }, requests('refused', 'Rejected')),
   gaveUp: withScope({ omits: 'refused' }, requests('gaveUp', 'Timed out')),
-  offered: {
-    label: 'Load',
-    unit: '/s',
-    kind: 'level',
-    covers: 'now',
-    read: (world, values, now) => offeredLoad(world, values, now),
-  },
-  capacity: {
-    label: 'Capacity',
-    unit: '/s',
-    kind: 'level',
-    covers: 'now',
-    read: ({ traffic }, { burstCpu }) => traffic.capacity * burstCpu * 1000,
-  },
-  foreseen: {
-    label: 'Forecast load',
-    unit: '/s',
-    kind: 'level',
-    covers: 'now',
-    read: ({ autoscaler }, values, now) =>
-      values.policy === 'predictive' ? predictLoad(autoscaler.forecast, forecastConfig(values), now) : NaN,
-  },
-  waiting: {
-    label: 'Queued',
-    unit: 'requests',
-    kind: 'level',
-    covers: 'now',
-    read: ({ traffic }) => traffic.queue.waiting,
-  },
-  desired: { label: 'Desired', unit: 'instances', kind: 'level', covers: 'now', read: ({ fleet }) => fleet.desired },
+  offered: gauge('Load', '/s', (world, values, now) => offeredLoad(world, values, now)),
+  capacity: gauge('Capacity', '/s', ({ traffic }, { burstCpu }) => traffic.capacity * burstCpu * 1000),
+  foreseen: gauge('Forecast load', '/s', ({ autoscaler }, values, now) =>
+    values.policy === 'predictive' ? predictLoad(autoscaler.forecast, forecastConfig(values), now) : NaN,
+  ),
+  waiting: gauge('Queued', 'requests', ({ traffic }) => traffic.queue.waiting),
+  desired: gauge('Desired', 'instances', ({ fleet }) => fleet.desired),
   pending: inPhase('pending', 'Pending'),
   starting: inPhase('starting', 'Starting'),
   warming: inPhase('warming', 'Warming up'),
   ready: inPhase('ready', 'Ready'),
   terminating: inPhase('terminating', 'Terminating'),
-  cpu: { label: 'CPU', unit: 'share', kind: 'level', covers: 'now', read: ({ traffic }) => traffic.utilisation },
-  cpuSeen: { label: 'Observed CPU', unit: 'share', kind: 'level', covers: 'now', read: ({ observed }) => observed.cpu },
-  memorySeen: {
-    label: 'Observed memory',
-    unit: 'share',
-    kind: 'level',
-    covers: 'now',
-    read: ({ observed }) => observed.memory,
-  },
+  cpu: gauge('CPU', 'share', ({ traffic }) => traffic.utilisation),
+  cpuSeen: gauge('Observed CPU', 'share', ({ observed }) => observed.cpu),
+  memorySeen: gauge('Observed memory', 'share', ({ observed }) => observed.memory),
   p50: withScope({ wholeRun: 'slowShare' }, latency(0.5, 'p50')),
   p95: withScope({ wholeRun: 'slowShare' }, latency(0.95, 'p95')),
   p99: withScope({ wholeRun: 'slowShare' }, latency(0.99, 'p99')),
-  fastShare: {
-    label: 'Requests within the latency target',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ latency, traffic }) => (ended(traffic) > 0 ? latency.fast / ended(traffic) : NaN),
-  },
-  slowShare: {
-    label: 'Slow or failed requests',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ latency, traffic }) => (ended(traffic) > 0 ? 1 - latency.fast / ended(traffic) : NaN),
-  },
-  servedShare: {
-    label: 'Success rate',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ traffic }) => (ended(traffic) > 0 ? traffic.served / ended(traffic) : NaN),
-  },
+  fastShare: runStatistic('Requests within the latency target', 'share', ({ latency, traffic }) =>
+    ended(traffic) > 0 ? latency.fast / ended(traffic) : NaN,
+  ),
+  slowShare: runStatistic('Slow or failed requests', 'share', ({ latency, traffic }) =>
+    ended(traffic) > 0 ? 1 - latency.fast / ended(traffic) : NaN,
+  ),
+  servedShare: runStatistic('Success rate', 'share', ({ traffic }) =>
+    ended(traffic) > 0 ? traffic.served / ended(traffic) : NaN,
+  ),
   instanceHours: withScope(
     { covers: 'usage' },
     plainCount('Billed instance-hours', ({ fleet }, _, now) => {

@@ -8,7 +8,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     when: ({ cooldownFrom, cooldownUp, policy, startUp }) =>
       policy === 'thresholds' && cooldownFrom === 'decision' && cooldownUp < startUp,
     text: 'A cooldown shorter than the {startUp} startup time scales up repeatedly for the same shortage.',
-    acts: [],
     failure: { probe: 'starting', atLeast: 3 },
     until: 600_000,
     message: 'Three instances were launched before the first one was ready.',
@@ -20,7 +19,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     // A small cluster is a fault that users choose. The default one only limits very large groups.
     when: ({ maxInstances, places }) => places >= 200 && places < maxInstances,
     text: 'The cluster fits only {places}, so any others stay pending. Raise Cluster capacity in the advanced settings.',
-    acts: [],
     failure: { probe: 'pending', atLeast: 1 },
     until: 300_000,
     message: 'The cluster was full, so instances stayed pending.',

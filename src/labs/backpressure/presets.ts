@@ -1,3 +1,4 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
 import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
@@ -18,7 +19,7 @@ const playParams: Preset<typeof params>['params'] = {
 }
 
 /** The lab's scenarios. The first one is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'slow-consumer',
     title: 'Slow consumer',
@@ -26,7 +27,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'At 3 s the consumer slows to half speed. The queue crosses its high watermark, and producers pause ' +
       'until it drains below the low watermark.',
-    params: {},
     acts: [
       { at: 3000, do: 'slow' },
       { at: 30_000, do: 'heal' },
@@ -58,7 +58,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'Producers ignore backpressure at 80% load. Compare the mean depth and loss rate with the M/M/1/K queueing model.',
     params: { capacity: 10, reaction: 'ignore' },
-    acts: [],
     seed: 2,
     shows: { by: 20_000, parts: { 'flow.finishes': 1200, 'machine.fillsUp': 3, 'flow.loses': 10 } },
   },
@@ -176,7 +175,6 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Playground',
     description: 'Two producers use half of the consumer’s capacity. The queue pauses them above its high watermark.',
     params: playParams,
-    acts: [],
     seed: 4,
     fault: ['stop', 'heal'],
     shows: { by: 20_000, parts: { 'flow.finishes': 80 } },
@@ -201,10 +199,8 @@ export const presets: readonly Preset<typeof params>[] = [
       capacity: 12,
       feedbackDelay: 100,
     },
-    acts: [],
-    seed: 1,
     from: 2000,
     fault: ['slowNetwork', 'restoreNetwork'],
     shows: { by: 10_000, parts: { 'flow.finishes': 50 } },
   },
-]
+])

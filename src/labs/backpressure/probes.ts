@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { withScope } from '../../contract/declare.ts'
+import { counter, gauge, withScope } from '../../contract/declare.ts'
 import { type BufferChain, bufferedCount } from '../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../engines/backpressure/chain/config.ts'
 import { jainIndex } from '../../engines/backpressure/fairness.ts'
@@ -18,21 +18,10 @@ type PressureProbe = Probe<typeof params, PressureWorld>
 /** Sliding window for latency percentiles. */
 const WINDOW: Millis = 10_000
 
-const countProbe = (label: string, read: (world: PressureWorld) => number): PressureProbe => ({
-  label,
-  unit: '',
-  kind: 'count',
-  covers: 'total',
-  read,
-})
+const countProbe = (label: string, read: (world: PressureWorld) => number): PressureProbe => counter(label, '', read)
 
-const level = (label: string, read: PressureProbe['read'], unit: PressureProbe['unit'] = ''): PressureProbe => ({
-  label,
-  unit,
-  kind: 'level',
-  covers: 'now',
-  read,
-})
+const level = (label: string, read: PressureProbe['read'], unit: PressureProbe['unit'] = ''): PressureProbe =>
+  gauge(label, unit, read)
 
 const latencyProbe = (share: number, label: string): PressureProbe =>
   level(label, ({ latencies }, _, now) => percentile(latencies, share, now, WINDOW), 'ms')

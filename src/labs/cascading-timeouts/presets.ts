@@ -1,5 +1,6 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { ChainParams, params } from './params/index.ts'
 
 /** A calls C, which handles 300 calls per second. A times out after 1 s and retries once. */
@@ -33,7 +34,7 @@ export const createOutageActions = (from: number, until: number): readonly Plann
 ]
 
 /** The lab's scenarios. The first one is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'document',
     title: '5 s everywhere',
@@ -41,9 +42,7 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'Every service timeout is 5 s, and C needs 4 s. From about 10 s, C is fully busy with abandoned calls. Deadline ' +
       'checks start at 30 s.',
-    params: {},
     acts: [{ at: 30_000, set: { begins: 'canFinish' } }],
-    seed: 1,
     from: 4000,
     speed: 2,
     fault: ['stop', 'start'],
@@ -63,7 +62,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'C can serve 2.5 requests per second and receives 2.6. Most succeed for a minute, then all of them time out.',
     params: { arrivalRate: 2.6 },
-    acts: [],
     seed: 2,
     speed: 10,
     shows: { by: 120_000, parts: { 'call.answers': 90, 'use.tips': 1, 'call.forNobody': 100 } },
@@ -80,7 +78,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 5000, set: { errorShare: 1 } },
       { at: 15_000, set: { errorShare: 0 } },
     ],
-    seed: 1,
     shows: { by: 16_000, parts: { 'call.errs': 2900, 'retry.sent': 2500, 'retry.noMore': 900 } },
   },
   {
@@ -91,7 +88,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'C stops from 3 s to 13 s. Afterwards retries double the load and every request times out, although C is healthy.',
     params: retryStormParams,
     acts: createOutageActions(3000, 13_000),
-    seed: 1,
     shows: { by: 30_000, parts: { 'use.tips': 1, 'retry.sent': 6000, 'call.forNobody': 4000 } },
   },
   {
@@ -103,7 +99,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'throttling starts at 25 s.',
     params: { ...retryStormParams, arrivalRate: 240, budget: 'envoy' },
     acts: [...createOutageActions(3000, 8000), { at: 25_000, set: { budget: 'grpc' } }],
-    seed: 1,
     shows: { by: 60_000, parts: { 'use.tips': 1, 'retry.spent': 1000, 'use.recovers': 1 } },
   },
   {
@@ -124,7 +119,6 @@ export const presets: readonly Preset<typeof params>[] = [
       serviceDistribution: 'exponential',
     },
     acts: [{ at: 30_000, set: { cancels: true } }],
-    seed: 1,
     shows: {
       by: 60_000,
       parts: { 'call.forNobody': 100, 'call.cancelled': 30, 'use.recovers': 1, 'request.stopsC': 1 },
@@ -142,7 +136,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 10_000, set: { hedgeAfter: 150 } },
       { at: 25_000, set: { cancels: false } },
     ],
-    seed: 1,
     shows: { by: 40_000, parts: { 'call.cancelled': 100, 'call.answers': 8000, 'use.tips': 1 } },
   },
   {
@@ -164,7 +157,6 @@ export const presets: readonly Preset<typeof params>[] = [
       retryRejections: false,
     },
     acts: [{ at: 40_000, set: { retryTimeouts: false } }],
-    seed: 1,
     speed: 5,
     shows: { by: 60_000, parts: { 'retry.sent': 40, 'call.forNobody': 80 } },
   },
@@ -187,10 +179,8 @@ export const presets: readonly Preset<typeof params>[] = [
       cancels: true,
       passesDeadline: true,
     },
-    acts: [],
-    seed: 1,
     from: 4000,
     fault: ['stop', 'start'],
     shows: { by: 10_000, parts: { 'call.answers': 15 } },
   },
-]
+])

@@ -204,7 +204,6 @@ const line = defineTheory({
     served.advance({ time: 60_000, event: Infinity })
     return served.world.requests.served.succeeded - workers
   },
-  replications: 1,
   rows: [
     { at: { timeout: 5, workers: 10 }, relative: 0, absolute: 1 },
     { at: { timeout: 8, workers: 10 }, relative: 0, absolute: 1 },

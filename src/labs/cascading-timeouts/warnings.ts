@@ -7,7 +7,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     param: 'callTimeout',
     when: ({ callTimeout, serviceTime, timeouts }) => timeouts !== 'longer' && callTimeout <= serviceTime,
     text: 'Processing alone takes {serviceTime} on average, so callers time out on a healthy service.',
-    acts: [],
     failure: { part: 'call.forNobody' },
     until: 30_000,
     message: 'A service wasted work on an abandoned call.',

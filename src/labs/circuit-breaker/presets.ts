@@ -1,8 +1,7 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
 import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
-
-type BreakerPreset = Preset<typeof params>
 
 const everyHalfSecond = (from: number, count: number, fault: number): PlannedAct[] =>
   Array.from({ length: count }, (_, i) => ({ at: from + i * 500, do: 'call', with: { fault } }))
@@ -28,7 +27,7 @@ const playParams: Preset<typeof params>['params'] = {
 }
 
 /** Built-in scenarios. The first is the default. */
-export const presets: readonly BreakerPreset[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'outage',
     title: '30 s outage',
@@ -36,7 +35,6 @@ export const presets: readonly BreakerPreset[] = [
     description:
       'The backend is down from 7 s to 37 s. Five failures open the breaker, and two successful probes close ' +
       'it after the outage.',
-    params: {},
     acts: [
       { at: 7000, do: 'kill' },
       { at: 37_000, set: { backend: 'up' } },
@@ -79,7 +77,6 @@ export const presets: readonly BreakerPreset[] = [
       ...everyHalfSecond(3000, 5, SERVER_ERROR),
       { at: 11_000, do: 'call', with: { fault: 0 } },
     ],
-    seed: 1,
     shows: {
       by: 12_000,
       parts: {
@@ -169,7 +166,6 @@ export const presets: readonly BreakerPreset[] = [
     watch: 'Watch 4xx errors open the breaker.',
     description:
       'From 6 s, most requests return 4xx. The breaker opens on a healthy backend until 4xx responses are excluded.',
-    params: {},
     acts: [
       { at: 6000, set: { clientErrors: 0.7 } },
       { at: 24_000, set: { countsClientErrors: false } },
@@ -200,7 +196,6 @@ export const presets: readonly BreakerPreset[] = [
     title: 'Play',
     description: 'A healthy backend that can serve 25 calls per second, behind a breaker that opens at five failures.',
     params: playParams,
-    acts: [],
     seed: 41,
     from: 2000,
     fault: ['kill', 'heal'],
@@ -229,10 +224,8 @@ export const presets: readonly BreakerPreset[] = [
       minimumCalls: 2,
       openWait: 1500,
     },
-    acts: [],
-    seed: 1,
     from: 2000,
     fault: ['kill', 'heal'],
     shows: { by: 10_000, parts: { 'threads.walksIn': 20 } },
   },
-]
+])

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { withScope } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, withScope } from '../../contract/declare.ts'
 import { measureTripProgress } from '../../engines/circuit-breaker/statistics.ts'
 import { percentile, runPercentile } from '../../kits/latencies.ts'
 import { type BreakerTotals, type BreakerWorld, NEVER } from './model/world.ts'
@@ -11,31 +11,15 @@ type BreakerProbe = Probe<typeof params, BreakerWorld>
 /** Sliding window for latency percentiles. */
 const LATENCY_WINDOW: Millis = 10_000
 
-const counted = (label: string, read: BreakerProbe['read']): BreakerProbe => ({
-  label,
-  unit: 'calls',
-  kind: 'count',
-  covers: 'total',
-  read,
-})
+const counted = (label: string, read: BreakerProbe['read']): BreakerProbe => counter(label, 'calls', read)
 
 const total = (name: keyof BreakerTotals, label: string): BreakerProbe => counted(label, ({ totals }) => totals[name])
 
-const times = (name: keyof BreakerTotals, label: string): BreakerProbe => ({
-  label,
-  unit: '',
-  kind: 'level',
-  covers: 'total',
-  read: ({ totals }) => totals[name],
-})
+const times = (name: keyof BreakerTotals, label: string): BreakerProbe =>
+  runTotal(label, '', ({ totals }) => totals[name])
 
-const latency = (share: number, label: string): BreakerProbe => ({
-  label,
-  unit: 'ms',
-  kind: 'level',
-  covers: 'now',
-  read: ({ requests }, _, now) => percentile(requests.latencies, share, now, LATENCY_WINDOW),
-})
+const latency = (share: number, label: string): BreakerProbe =>
+  gauge(label, 'ms', ({ requests }, _, now) => percentile(requests.latencies, share, now, LATENCY_WINDOW))
 
 /** Sampling period of all probes. */
 export const SAMPLE_INTERVAL: Millis = 100
@@ -75,67 +59,29 @@ export const probes = {
         ? measureTripProgress(world.breaker, world.config, now).failures
         : NaN,
   },
-  failureRate: {
-    label: 'Failure rate',
-    unit: 'share',
-    kind: 'level',
-    covers: 'now',
-    read: (world, _, now) => {
-      if (!counting(world, now) || world.config.trip !== 'rate') return NaN
-      const { failures, calls } = measureTripProgress(world.breaker, world.config, now)
-      return calls > 0 ? failures / calls : NaN
-    },
-  },
-  slowRate: {
-    label: 'Slow-call rate',
-    unit: 'share',
-    kind: 'level',
-    covers: 'now',
-    read: (world, _, now) => {
-      if (!counting(world, now) || !world.config.slow) return NaN
-      const { slow, calls } = measureTripProgress(world.breaker, world.config, now)
-      return calls > 0 ? slow / calls : NaN
-    },
-  },
+  failureRate: gauge('Failure rate', 'share', (world, _, now) => {
+    if (!counting(world, now) || world.config.trip !== 'rate') return NaN
+    const { failures, calls } = measureTripProgress(world.breaker, world.config, now)
+    return calls > 0 ? failures / calls : NaN
+  }),
+  slowRate: gauge('Slow-call rate', 'share', (world, _, now) => {
+    if (!counting(world, now) || !world.config.slow) return NaN
+    const { slow, calls } = measureTripProgress(world.breaker, world.config, now)
+    return calls > 0 ? slow / calls : NaN
+  }),
   p50: latency(0.5, 'p50'),
   p95: latency(0.95, 'p95'),
   p99: withScope({ wholeRun: 'runP99' }, latency(0.99, 'p99')),
-  inFlight: {
-    label: 'Calls in flight',
-    unit: 'calls',
-    kind: 'level',
-    covers: 'now',
-    read: ({ audit }) => audit.inFlight,
-  },
-  working: {
-    label: 'In progress',
-    unit: 'calls',
-    kind: 'level',
-    covers: 'now',
-    read: ({ requests }) => requests.services.busy[0]!,
-  },
-  waiting: {
-    label: 'Queued',
-    unit: 'calls',
-    kind: 'level',
-    covers: 'now',
-    read: ({ requests }) => requests.services.waiting[0]!,
-  },
-  probesOut: {
-    label: 'Probes in flight',
-    unit: 'calls',
-    kind: 'level',
-    covers: 'now',
-    read: ({ audit }) => (audit.state === 'halfOpen' ? audit.probesInFlight : 0),
-  },
+  inFlight: gauge('Calls in flight', 'calls', ({ audit }) => audit.inFlight),
+  working: gauge('In progress', 'calls', ({ requests }) => requests.services.busy[0]!),
+  waiting: gauge('Queued', 'calls', ({ requests }) => requests.services.waiting[0]!),
+  probesOut: gauge('Probes in flight', 'calls', ({ audit }) => (audit.state === 'halfOpen' ? audit.probesInFlight : 0)),
   wasted: total('wasted', 'Calls wasted on an unhealthy backend'),
-  wastedShare: {
-    label: 'Percentage of calls wasted on an unhealthy backend',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ requests: { served }, totals }) => (served.offered > 0 ? totals.wasted / served.offered : 0),
-  },
+  wastedShare: runStatistic(
+    'Percentage of calls wasted on an unhealthy backend',
+    'share',
+    ({ requests: { served }, totals }) => (served.offered > 0 ? totals.wasted / served.offered : 0),
+  ),
   timeToRecover: {
     label: 'Maximum time from backend recovery to Closed',
     unit: 'ms',
@@ -153,21 +99,11 @@ export const probes = {
   falseOpens: times('falseOpens', 'Times opened while the backend was up'),
   reopens: times('reopens', 'Times reopened'),
   extraProbes: times('extraProbes', 'Probes in excess of permits'),
-  lostUpdates: { label: 'Lost updates', unit: '', kind: 'level', covers: 'total', read: ({ threads }) => threads.lost },
-  longestWait: {
-    label: 'Longest recovery timeout',
-    unit: 'ms',
-    kind: 'level',
-    covers: 'run',
-    read: ({ milestones, totals }) => (totals.opens > 0 ? milestones.longestWait : NaN),
-  },
+  lostUpdates: runTotal('Lost updates', '', ({ threads }) => threads.lost),
+  longestWait: runStatistic('Longest recovery timeout', 'ms', ({ milestones, totals }) =>
+    totals.opens > 0 ? milestones.longestWait : NaN,
+  ),
   notPermitted: counted('Rejected with or without fallback', ({ totals }) => totals.rejected + totals.fallback),
   unserved: counted('Failed or rejected', ({ totals }) => totals.failed + totals.rejected + totals.fallback),
-  runP99: {
-    label: 'Latency p99, whole run',
-    unit: 'ms',
-    kind: 'level',
-    covers: 'run',
-    read: ({ requests }) => runPercentile(requests.latencies, 0.99),
-  },
+  runP99: runStatistic('Latency p99, whole run', 'ms', ({ requests }) => runPercentile(requests.latencies, 0.99)),
 } as const satisfies Readonly<Record<string, BreakerProbe>>

@@ -1,3 +1,4 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
 import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
@@ -22,7 +23,7 @@ const releasePreset = (key: string, title: string, part: string, by: number) =>
     shows: { by: by * 1000, parts: { [part]: 1 } },
   }) as const
 
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     ...releasePreset('caught', 'Caught early', 'machine.fails', 60),
     watch: 'Watch a canary catch a bad release.',
@@ -186,11 +187,9 @@ export const presets: readonly Preset<typeof params>[] = [
       abortDelay: 5000,
       scaleDownDelay: 0,
     },
-    acts: [],
-    seed: 1,
     speed: 10,
     from: 20_000,
     fault: ['breakVersion', 'fixVersion'],
     shows: { by: 300_000, parts: { 'machine.completes': 2 } },
   },
-]
+])

@@ -1,5 +1,14 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, runStatistic, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
+import {
+  counter,
+  gauge,
+  runStatistic,
+  runTotal,
+  timeUntil,
+  usageCounter,
+  usageTotal,
+  withScope,
+} from '../../contract/declare.ts'
 import { errorRate, logLikelihoodRatio } from '../../engines/canary-analysis/judge.ts'
 import { isReleasing } from '../../engines/rollout/rollout.ts'
 import * as exact from '../../sim/exact.ts'
@@ -61,10 +70,7 @@ export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>
   evidence: gauge('Evidence of a fault', '', ({ judge }, set) =>
     set.judge === 'cusum' ? judge.cusum : logLikelihoodRatio(judge.cumulative.canary, set, exact),
   ),
-  goodChecks: withScope(
-    { covers: 'usage' },
-    gauge('Passed checks', '', ({ totals }) => totals.good),
-  ),
+  goodChecks: usageTotal('Passed checks', '', ({ totals }) => totals.good),
   badChecks: runTotal('Failed checks', '', ({ totals }) => totals.bad),
   unclearChecks: runTotal('Checks without a verdict', '', ({ totals }) => totals.unclear),
   untilBack: timeUntil('Time until rolled back', ({ release }) => release.undone - release.at, isRollingOut),

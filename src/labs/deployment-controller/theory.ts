@@ -79,7 +79,6 @@ const peeking = defineTheory({
     'The 5% level holds for one check planned in advance. Repeated indefinitely, the test rejects every good version.',
   x: { name: 'k', label: 'Checks', min: 1, max: 10, whole: true },
   y: { label: 'Fraction of good versions rejected' },
-  curves: [{}],
   expected({ k }) {
     const [from, low] = falseAlarms.findLast(([checks]) => checks < k) ?? [0, 0]
     const [to, high] = falseAlarms.find(([checks]) => checks >= k) ?? [NaN, NaN]
@@ -107,7 +106,6 @@ const sprt = defineTheory({
   pitfall: 'Real runs take about a tenth longer, because the last error overshoots the bound.',
   x: { name: 'p', label: 'Good error rate', min: 0.01, max: 0.2, log: true },
   y: { label: 'Samples until a verdict', log: true },
-  curves: [{}],
   expected({ p }) {
     const { bad, good } = waldBounds(wald, exact)
     return ((1 - wald.beta) * bad + wald.beta * good) / drift({ ...wald, goodErrors: p, limit: 2 * p }, 2 * p)
@@ -143,7 +141,6 @@ const cusumAlarms = defineTheory({
     'The bound is loose, but CUSUM never accepts a version, so false alarms grow with the length of the analysis.',
   x: { name: 'h', label: 'CUSUM threshold h', min: 5, max: 9, whole: true },
   y: { label: 'Fraction of good versions rejected' },
-  curves: [{}],
   expected: ({ h }) => CUSUM_CHECKS * exact.exp(-h),
   once({ h }, random) {
     const check = judging({ ...wald, judge: 'cusum', cusumLimit: h }, random)

@@ -1,3 +1,4 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
 import type { Preset } from '../../contract/preset.ts'
 import type { LockParams, params } from './params/index.ts'
@@ -31,7 +32,7 @@ const playParams: Preset<typeof params>['params'] = {
 }
 
 /** The lab's scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'pause',
     title: 'A pause longer than the TTL',
@@ -63,7 +64,6 @@ export const presets: readonly Preset<typeof params>[] = [
     watch: 'Watch four clients share one lock.',
     description:
       'Four clients compete for one lock. Tokens increase, heartbeats extend long work, and no write is stale.',
-    params: {},
     acts: [{ at: 12_000, do: 'everybody' }],
     seed: 3,
     shows: {
@@ -237,7 +237,6 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Playground',
     description: 'Three clients share one lock. Heartbeats renew it, and the storage checks fencing tokens.',
     params: playParams,
-    acts: [],
     seed: 5,
     fault: ['pause'],
     shows: { by: 20_000, parts: { 'life.acquires': 10, 'life.extends': 10, 'life.releases': 10 } },
@@ -266,9 +265,7 @@ export const presets: readonly Preset<typeof params>[] = [
       backoffBase: 400,
       acquireTimeout: 30_000,
     },
-    acts: [],
-    seed: 1,
     fault: ['pause'],
     shows: { by: 20_000, parts: { 'acquisition.held': 2, 'acquisition.retry': 2 } },
   },
-]
+])

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { withScope } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, usageTotal, withScope } from '../../contract/declare.ts'
 import { percentile, runPercentile } from '../../kits/latencies.ts'
 import { hasTokens } from './model/config.ts'
 import type { LockTotals } from './model/counters.ts'
@@ -13,31 +13,15 @@ type LockProbe = Probe<typeof params, LockWorld>
 /** The sliding window for lock wait percentiles. */
 const WINDOW: Millis = 30_000
 
-const total = (name: keyof LockTotals, label: string): LockProbe => ({
-  label,
-  unit: '',
-  kind: 'count',
-  covers: 'total',
-  read: ({ totals }) => totals[name],
-})
+const total = (name: keyof LockTotals, label: string): LockProbe => counter(label, '', ({ totals }) => totals[name])
 
-const wait = (share: number, label: string): LockProbe => ({
-  label,
-  unit: 'ms',
-  kind: 'level',
-  covers: 'now',
-  read: ({ waits }, _, now) => percentile(waits, share, now, WINDOW),
-})
+const wait = (share: number, label: string): LockProbe =>
+  gauge(label, 'ms', ({ waits }, _, now) => percentile(waits, share, now, WINDOW))
 
 export const waitingStates: readonly string[] = ['asking', 'waiting.backoff', 'waiting.queued']
 
-const clientsInStates = (label: string, states: readonly string[]): LockProbe => ({
-  label,
-  unit: '',
-  kind: 'level',
-  covers: 'now',
-  read: ({ actors }) => actors.filter(({ lock }) => states.includes(lock.state)).length,
-})
+const clientsInStates = (label: string, states: readonly string[]): LockProbe =>
+  gauge(label, '', ({ actors }) => actors.filter(({ lock }) => states.includes(lock.state)).length)
 
 /** The longest recent wait for a lock, whether it ended with a grant, ended with a timeout or has not ended. */
 function longestWait({ actors, totals, waits }: LockWorld, { acquireTimeout }: LockParams, now: Millis): Millis {
@@ -60,27 +44,9 @@ export const probes = {
   accepted: withScope({ covers: 'usage' }, total('accepted', 'Writes accepted')),
   rejected: total('rejected', 'Writes rejected'),
   conflicts: total('conflicts', 'Stale writes accepted'),
-  conflictsSoFar: {
-    label: 'Total stale writes',
-    unit: '',
-    kind: 'level',
-    covers: 'total',
-    read: ({ totals }) => totals.conflicts,
-  },
-  acceptedSoFar: {
-    label: 'Total accepted writes',
-    unit: '',
-    kind: 'level',
-    covers: 'usage',
-    read: ({ totals }) => totals.accepted,
-  },
-  rightWrites: {
-    label: 'Valid writes',
-    unit: '',
-    kind: 'level',
-    covers: 'usage',
-    read: ({ totals }) => totals.accepted - totals.conflicts,
-  },
+  conflictsSoFar: runTotal('Total stale writes', '', ({ totals }) => totals.conflicts),
+  acceptedSoFar: usageTotal('Total accepted writes', '', ({ totals }) => totals.accepted),
+  rightWrites: usageTotal('Valid writes', '', ({ totals }) => totals.accepted - totals.conflicts),
   p50: withScope(
     { omits: 'gaveUp', percentile: { rank: 0.5, of: 'acquired' } },
     wait(0.5, 'Median wait until a lock is granted'),
@@ -89,43 +55,23 @@ export const probes = {
     { wholeRun: 'runP95', omits: 'gaveUp', percentile: { rank: 0.95, of: 'acquired' } },
     wait(0.95, '95th percentile of the wait until a lock is granted'),
   ),
-  longestWait: { label: 'Longest recent wait for a lock', unit: 'ms', kind: 'level', covers: 'now', read: longestWait },
-  issued: {
-    label: 'Latest token issued',
-    unit: '',
-    kind: 'level',
-    covers: 'usage',
-    read: ({ groundTruth }, params) => (hasTokens(params) && groundTruth.issued[0] ? groundTruth.issued[0] : NaN),
-  },
-  seen: {
-    label: 'Highest token that the storage accepted',
-    unit: '',
-    kind: 'level',
-    covers: 'usage',
-    read: ({ unfenced, fenced }, params) => {
-      const stored = (params.fencing === 'none' ? unfenced : fenced)[0]
-      return stored && hasTokens(params) && stored.highestAccepted > 0 ? stored.highestAccepted : NaN
-    },
-  },
-  written: {
-    label: 'Token of the last accepted write',
-    unit: '',
-    kind: 'level',
-    covers: 'usage',
-    read: ({ unfenced, fenced }, params) => {
-      const stored = (params.fencing === 'none' ? unfenced : fenced)[0]
-      return stored && hasTokens(params) && stored.token > 0 ? stored.token : NaN
-    },
-  },
+  longestWait: gauge('Longest recent wait for a lock', 'ms', longestWait),
+  issued: usageTotal('Latest token issued', '', ({ groundTruth }, params) =>
+    hasTokens(params) && groundTruth.issued[0] ? groundTruth.issued[0] : NaN,
+  ),
+  seen: usageTotal('Highest token that the storage accepted', '', ({ unfenced, fenced }, params) => {
+    const stored = (params.fencing === 'none' ? unfenced : fenced)[0]
+    return stored && hasTokens(params) && stored.highestAccepted > 0 ? stored.highestAccepted : NaN
+  }),
+  written: usageTotal('Token of the last accepted write', '', ({ unfenced, fenced }, params) => {
+    const stored = (params.fencing === 'none' ? unfenced : fenced)[0]
+    return stored && hasTokens(params) && stored.token > 0 ? stored.token : NaN
+  }),
   holding: clientsInStates('Clients acting as lock holder', ['holding.working', 'holding.renewing']),
   waiting: clientsInStates('Waiting clients', waitingStates),
-  falseExpiryShare: {
-    label: 'Locks lost while in use',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ totals }) => ratio(totals.falseExpiries, totals.acquired),
-  },
+  falseExpiryShare: runStatistic('Locks lost while in use', 'share', ({ totals }) =>
+    ratio(totals.falseExpiries, totals.acquired),
+  ),
   orphanTime: {
     label: 'Longest hold by a crashed client',
     unit: 'ms',
@@ -134,20 +80,10 @@ export const probes = {
     read: (world, _, now) => maxOrphanedLockTime(world, now),
     unfinished: ({ groundTruth }) => groundTruth.orphanedAt.some((since) => since >= 0),
   },
-  requestsEach: {
-    label: 'Requests per acquisition',
-    unit: '',
-    kind: 'level',
-    covers: 'run',
-    read: ({ totals }) => (totals.acquired > 0 ? totals.requests / totals.acquired : NaN),
-  },
-  gaveUpShare: {
-    label: 'Acquire timeout rate',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ totals }) => ratio(totals.gaveUp, totals.started),
-  },
+  requestsEach: runStatistic('Requests per acquisition', '', ({ totals }) =>
+    totals.acquired > 0 ? totals.requests / totals.acquired : NaN,
+  ),
+  gaveUpShare: runStatistic('Acquire timeout rate', 'share', ({ totals }) => ratio(totals.gaveUp, totals.started)),
   runP95: {
     label: 'Wait p95, whole run',
     unit: 'ms',

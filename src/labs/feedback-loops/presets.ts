@@ -1,20 +1,19 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 export const pauseAction = (at: number, lasts = 2000): PlannedAct => ({ at, do: 'pause', with: { lasts } })
 
 /** Built-in scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'storm',
     title: 'Retry storm',
     watch: 'Watch the retries after the pause.',
     description:
       'The service pauses for 2 s. Clients retry once, and the extra load makes every later request time out.',
-    params: {},
     acts: [pauseAction(3000)],
-    seed: 1,
     fault: ['pause'],
     pauseAt: { probe: 'back', atLeast: 5000 },
     summary: [
@@ -30,9 +29,7 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'The tipping point',
     watch: 'Watch four pauses, each a little longer.',
     description: 'The service recovers from pauses of 0.5 s and 1 s, but never recovers from a pause of 1.5 s.',
-    params: {},
     acts: [pauseAction(3000, 500), pauseAction(11_000, 1000), pauseAction(19_000, 1500), pauseAction(27_000)],
-    seed: 1,
     speed: 2,
     shows: { by: 26_000, parts: { 'condition.eases': 1, 'condition.collapses': 1 } },
   },
@@ -44,8 +41,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'A load of 360 requests/s exceeds the capacity. Without throttling, all requests would eventually time ' +
       'out. With it, the queue drains and requests succeed again.',
     params: { arrivalRate: 360, late: 'less' },
-    acts: [],
-    seed: 1,
     speed: 5,
     shows: { by: 60_000, parts: { 'condition.collapses': 2, 'condition.recovers': 2, 'call.holds': 2000 } },
   },
@@ -56,7 +51,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description: 'The service collapses even without retries: health checks fail under load and remove capacity.',
     params: { late: 'none', waiting: 'taken', strength: 1, actsAfter: 1000 },
     acts: [pauseAction(3000)],
-    seed: 1,
     shows: { by: 30_000, parts: { 'condition.collapses': 1 } },
   },
   {
@@ -76,9 +70,7 @@ export const presets: readonly Preset<typeof params>[] = [
     watch: 'Watch the storm end when clients throttle.',
     description:
       'A pause triggers a retry storm. At 20 s, clients switch from retrying to throttling, and the queue drains.',
-    params: {},
     acts: [pauseAction(3000), { at: 20_000, set: { late: 'less' } }],
-    seed: 1,
     speed: 5,
     shows: { by: 70_000, parts: { 'condition.collapses': 1, 'condition.recovers': 1, 'call.holds': 1000 } },
   },
@@ -90,8 +82,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'The load cycles between 60 and 360 requests/s. The service collapses above 300 and recovers only below ' +
       '150. See “Load and goodput”.',
     params: { arrivalRate: 60, loadShape: 'sine', peakFactor: 6, peakPeriod: 120_000, room: 600 },
-    acts: [],
-    seed: 1,
     speed: 10,
     shows: { by: 120_000, parts: { 'condition.collapses': 1, 'condition.recovers': 1 } },
   },
@@ -100,10 +90,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Play',
     description: 'The service runs at less than a third of its capacity, and clients retry a failed request twice.',
     params: { arrivalRate: 85, tries: 2, room: 500, actsAfter: 1000 },
-    acts: [],
-    seed: 1,
     from: 2000,
     fault: ['pause'],
     shows: { by: 10_000, parts: { 'call.answers': 500 } },
   },
-]
+])

@@ -1,5 +1,14 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, runStatistic, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
+import {
+  counter,
+  gauge,
+  runStatistic,
+  runTotal,
+  timeUntil,
+  usageCounter,
+  usageTotal,
+  withScope,
+} from '../../contract/declare.ts'
 import { backlogSeconds, counterIncrease, countPending, type FeedbackWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
@@ -33,11 +42,8 @@ export const probes = {
     ({ recovery }) => recovery,
     ({ state }) => state === 'collapsed',
   ),
-  back: withScope(
-    { covers: 'usage' },
-    gauge('Time since the pause ended', 'ms', ({ resumeAt }, _, now) =>
-      resumeAt >= 0 && now >= resumeAt ? now - resumeAt : NaN,
-    ),
+  back: usageTotal('Time since the pause ended', 'ms', ({ resumeAt }, _, now) =>
+    resumeAt >= 0 && now >= resumeAt ? now - resumeAt : NaN,
   ),
   throttled: counter('Throttled by the clients', 'requests', ({ held }) => held),
   retries: counter('Retries sent', 'calls', ({ repeated }) => repeated),

@@ -68,7 +68,6 @@ const tipping = defineTheory({
   pitfall: 'This applies above 50% utilization. Below that, the service recovers from any pause.',
   x: { name: 'load', label: 'Requests per second', min: 170, max: 270 },
   y: { label: 'Seconds of pause, at a timeout of 1 s' },
-  curves: [{}],
   expected: ({ load }) => (1 + NOMINAL_CAPACITY / load) / 2,
   once({ load }, random) {
     let pause = 1400

@@ -1,9 +1,8 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import { OPENING_NODES } from './model/reference-run.ts'
 import type { params } from './params/index.ts'
-
-type GossipPreset = Preset<typeof params>
 
 /** Schedules `count` periods of slowness for a node. */
 const flaps = (node: number, from: number, every: number, slow: number, count: number): PlannedAct[] =>
@@ -16,7 +15,7 @@ const flaps = (node: number, from: number, every: number, slow: number, count: n
 const membership = { rumors: false, observer: 0, loss: 0, suspicionMultiplier: 3, exchangeInterval: 5000 } as const
 
 /** Scenarios. The first is the default. */
-export const presets: readonly GossipPreset[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'rumor',
     title: 'One rumor in 1,000 nodes',
@@ -152,7 +151,6 @@ export const presets: readonly GossipPreset[] = [
       { at: 0, do: 'distance', with: { node: 3, delay: 5000 } },
       { at: 1000, do: 'crash', with: { node: 0 } },
     ],
-    seed: 1,
     shows: { by: 25_000, parts: { 'members.quiets': 1, 'members.expires': 1, 'rumor.falls': 1 } },
   },
   {
@@ -175,8 +173,6 @@ export const presets: readonly GossipPreset[] = [
       suspicionMultiplier: 3,
       exchangeInterval: 5000,
     },
-    acts: [],
-    seed: 1,
     fault: ['crash', 'restart'],
     shows: { by: 17_000, parts: { 'rumor.begins': 3, 'rumor.hears': 33, 'rumor.tires': 24 } },
   },
@@ -194,8 +190,6 @@ export const presets: readonly GossipPreset[] = [
       isShownBy: ({ watch }) => watch === 'swim',
     },
     params: { ...membership, nodes: 5 },
-    acts: [],
-    seed: 1,
     fault: ['crash', 'restart'],
     shows: { by: 10_000, parts: {} },
   },
@@ -212,9 +206,7 @@ export const presets: readonly GossipPreset[] = [
       isShownBy: ({ watch }) => watch !== 'off',
     },
     params: { ...membership, nodes: 7, latency: 200 },
-    acts: [],
-    seed: 1,
     fault: ['crash', 'restart'],
     shows: { by: 10_000, parts: {} },
   },
-]
+])

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
+import { counter, gauge, runTotal, timeUntil, usageCounter, usageTotal, withScope } from '../../contract/declare.ts'
 import { percentile } from '../../kits/latencies.ts'
 import { replicaProbes } from '../../kits/replicas/observability.ts'
 import { agreementRatio } from './model/detection-stats.ts'
@@ -85,10 +85,7 @@ export const probes = {
       up > 0 ? messages / up : NaN,
     ),
   ),
-  round: withScope(
-    { covers: 'usage' },
-    gauge('Round', '', ({ round }) => round.number),
-  ),
+  round: usageTotal('Round', '', ({ round }) => round.number),
   timeToAll: timeUntil(
     'Convergence time',
     ({ began, complete }) => (complete === NEVER ? NaN : complete - began),

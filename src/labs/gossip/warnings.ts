@@ -9,7 +9,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     text:
       'The suspect timeout does not exceed the heartbeat interval ({heartbeatInterval}), so healthy nodes are ' +
       'suspected between heartbeats.',
-    acts: [],
     failure: { probe: 'falseSuspicions', atLeast: 1 },
     until: 10_000,
     message: 'A healthy node is suspected.',

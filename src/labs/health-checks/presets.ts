@@ -1,8 +1,6 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { Preset } from '../../contract/preset.ts'
 import type { HealthParams, params } from './params/index.ts'
-
-type HealthPreset = Preset<typeof params>
 
 /** Shorter intervals than the Kubernetes defaults, so that scenarios unfold quickly. */
 const fastProbes: Partial<HealthParams> = {
@@ -18,7 +16,7 @@ const fastProbes: Partial<HealthParams> = {
 }
 
 /** Scenarios. The first is the default. */
-export const presets: readonly HealthPreset[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'restart-storm',
     title: 'Liveness checks the database',
@@ -73,7 +71,6 @@ export const presets: readonly HealthPreset[] = [
       { at: 14_000, do: 'cut', with: { service: 1, dependency: 1 } },
       { at: 34_000, do: 'heal' },
     ],
-    seed: 1,
     shows: {
       by: 45_000,
       parts: { 'flow.degrades': 5, 'flow.fails': 3, 'flow.takesOut': 3, 'flow.letsIn': 3, 'check.fails': 10 },
@@ -171,7 +168,6 @@ export const presets: readonly HealthPreset[] = [
       { at: 5000, set: { db: 'slow' } },
       { at: 50_000, do: 'heal' },
     ],
-    seed: 1,
     speed: 5,
     pauseAt: { at: 50_000 },
     summary: [
@@ -204,10 +200,8 @@ export const presets: readonly HealthPreset[] = [
       backOffFirst: 2000,
       backOffLongest: 8000,
     },
-    acts: [],
-    seed: 1,
     speed: 2,
     fault: ['hang'],
     shows: { by: 20_000, parts: { 'flow.passes': 100 } },
   },
-]
+])

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { withScope } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, withScope } from '../../contract/declare.ts'
 import type { Check } from '../../engines/health/check.ts'
 import type { Rotation } from '../../engines/health/rotation.ts'
 import { percentile } from '../../kits/latencies.ts'
@@ -15,50 +15,25 @@ type HealthProbe = Probe<typeof params, HealthWorld>
 const WINDOW: Millis = 10_000
 const SECOND: Millis = 1000
 
-const total = (name: keyof HealthTotals, label: string): HealthProbe => ({
-  label,
-  unit: 'requests',
-  kind: 'count',
-  covers: 'total',
-  read: ({ totals }) => totals[name],
-})
+const total = (name: keyof HealthTotals, label: string): HealthProbe =>
+  counter(label, 'requests', ({ totals }) => totals[name])
 
-const times = (name: keyof HealthTotals, label: string): HealthProbe => ({
-  label,
-  unit: '',
-  kind: 'level',
-  covers: 'total',
-  read: ({ totals }) => totals[name],
-})
+const times = (name: keyof HealthTotals, label: string): HealthProbe =>
+  runTotal(label, '', ({ totals }) => totals[name])
 
 /** Maximum recent latency of a check, in seconds. A timed-out run counts as its timeout. */
-const maxCheckLatency = (source: number, label: string): HealthProbe => ({
-  label,
-  unit: '',
-  kind: 'level',
-  covers: 'now',
-  read: ({ checkLatencies }, _, now) => {
+const maxCheckLatency = (source: number, label: string): HealthProbe =>
+  gauge(label, '', ({ checkLatencies }, _, now) => {
     const runs = checkLatencies[source]
     return runs ? percentile(runs, 1, now, WINDOW) / SECOND : NaN
-  },
-})
+  })
 
-const receiving = (service: number, label: string): HealthProbe => ({
-  label,
-  unit: '',
-  kind: 'level',
-  covers: 'now',
-  read: ({ rotations }) => (rotations[service] as Rotation).size,
-})
+const receiving = (service: number, label: string): HealthProbe =>
+  gauge(label, '', ({ rotations }) => (rotations[service] as Rotation).size)
 
 /** Queued work at a dependency, in seconds. */
-const backlog = (dependency: number, label: string): HealthProbe => ({
-  label,
-  unit: '',
-  kind: 'level',
-  covers: 'now',
-  read: ({ freeAt }, _, now) => Math.max(0, (freeAt[dependency] as number) - now) / SECOND,
-})
+const backlog = (dependency: number, label: string): HealthProbe =>
+  gauge(label, '', ({ freeAt }, _, now) => Math.max(0, (freeAt[dependency] as number) - now) / SECOND)
 
 const verdicts = ({ replicas }: HealthWorld, wanted: Check['verdict']): number => {
   let count = 0
@@ -88,43 +63,27 @@ export const probes = {
   dependencyErrors: total('dependency', 'Failed at a dependency'),
   refused: total('refused', 'Rejected: no pod in rotation'),
   replicaErrors: total('replica', 'Failed at a pod'),
-  failed: {
-    label: 'Requests that failed',
-    unit: 'requests',
-    kind: 'level',
-    covers: 'total',
-    read: ({ totals }) => totals.dependency + totals.refused + totals.replica,
-  },
+  failed: runTotal(
+    'Requests that failed',
+    'requests',
+    ({ totals }) => totals.dependency + totals.refused + totals.replica,
+  ),
   needless: total('needless', 'Avoidable failures'),
-  needlessShare: {
-    label: 'Avoidable failure rate',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ totals }) => (totals.requests > 0 ? totals.needless / totals.requests : 0),
-  },
+  needlessShare: runStatistic('Avoidable failure rate', 'share', ({ totals }) =>
+    totals.requests > 0 ? totals.needless / totals.requests : 0,
+  ),
   auth: receiving(0, 'Pods of Auth that get traffic'),
   orders: receiving(1, 'Pods of Orders that get traffic'),
   search: receiving(2, 'Pods of Search that get traffic'),
-  available: {
-    label: 'Available pods',
-    unit: '',
-    kind: 'level',
-    covers: 'now',
-    read: ({ rotations }) => rotations.reduce((sum, { available }) => sum + available, 0),
-  },
+  available: gauge('Available pods', '', ({ rotations }) =>
+    rotations.reduce((sum, { available }) => sum + available, 0),
+  ),
   restarts: times('restarts', 'Restarts'),
   falseRestarts: times('falseRestarts', 'Restarts of healthy processes'),
   removals: times('removals', 'Removals from rotation'),
   falseRemovals: times('falseRemovals', 'Removals of healthy pods'),
   panics: times('panics', 'Panics'),
-  ejections: {
-    label: 'Ejections',
-    unit: '',
-    kind: 'level',
-    covers: 'total',
-    read: ({ outliers }) => outliers.reduce((sum, { ejections }) => sum + ejections, 0),
-  },
+  ejections: runTotal('Ejections', '', ({ outliers }) => outliers.reduce((sum, { ejections }) => sum + ejections, 0)),
   detection: {
     label: 'Maximum time to remove a faulty pod',
     unit: 'ms',
@@ -138,50 +97,22 @@ export const probes = {
   cacheRun: maxCheckLatency(3, 'Cache check'),
   queueRun: maxCheckLatency(4, 'Queue check'),
   dbLine: backlog(DB, 'Database backlog'),
-  failing: {
-    label: 'Failing checks',
-    unit: '',
-    kind: 'level',
-    covers: 'now',
-    read: (world) => verdicts(world, 'fail'),
-  },
-  unknowns: {
-    label: 'Checks with unknown status',
-    unit: '',
-    kind: 'level',
-    covers: 'now',
-    read: (world) => verdicts(world, 'unknown'),
-  },
-  verdictChanges: {
-    label: 'Check status changes',
-    unit: '',
-    kind: 'level',
-    covers: 'total',
-    read: ({ replicas }) =>
-      replicas.reduce((sum, { checks }) => sum + checks.reduce((each, { changes }) => each + changes, 0), 0),
-  },
-  livenessFailures: {
-    label: 'Consecutive liveness failures, up to the threshold',
-    unit: '',
-    kind: 'level',
-    covers: 'now',
-    read: (world) => countFailuresInARow(world, LIVENESS_PROBE),
-  },
-  readinessFailures: {
-    label: 'Consecutive readiness or active check failures, up to the threshold',
-    unit: '',
-    kind: 'level',
-    covers: 'now',
-    read: (world, { rotationBy }) =>
-      countFailuresInARow(world, rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE),
-  },
-  startupFailures: {
-    label: 'Consecutive startup probe failures, up to the threshold',
-    unit: '',
-    kind: 'level',
-    covers: 'now',
-    read: (world) => countFailuresInARow(world, STARTUP_PROBE),
-  },
+  failing: gauge('Failing checks', '', (world) => verdicts(world, 'fail')),
+  unknowns: gauge('Checks with unknown status', '', (world) => verdicts(world, 'unknown')),
+  verdictChanges: runTotal('Check status changes', '', ({ replicas }) =>
+    replicas.reduce((sum, { checks }) => sum + checks.reduce((each, { changes }) => each + changes, 0), 0),
+  ),
+  livenessFailures: gauge('Consecutive liveness failures, up to the threshold', '', (world) =>
+    countFailuresInARow(world, LIVENESS_PROBE),
+  ),
+  readinessFailures: gauge(
+    'Consecutive readiness or active check failures, up to the threshold',
+    '',
+    (world, { rotationBy }) => countFailuresInARow(world, rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE),
+  ),
+  startupFailures: gauge('Consecutive startup probe failures, up to the threshold', '', (world) =>
+    countFailuresInARow(world, STARTUP_PROBE),
+  ),
 } as const satisfies Readonly<Record<string, HealthProbe>>
 
 /** Sampling period of the lab's metrics. */

@@ -1,21 +1,20 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 /** Moves the hotspot at 4 s. It then continues to move on its timer. */
 export const initialHotspotMove: PlannedAct = { at: 4000, do: 'move' }
 
 /** Built-in scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'crowd',
     title: 'Moving hotspot',
     watch: 'Watch the quota follow the hotspot.',
     description:
       'Four cells share 400 requests per second. The hotspot moves from cell 1 to cell 2 at 4 s, and again every 10 s.',
-    params: {},
     acts: [initialHotspotMove],
-    seed: 1,
     fault: ['move'],
     pauseAt: { part: 'budget.follows', times: 1 },
     summary: [
@@ -35,7 +34,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'Quota arrives so late that static quotas perform better.',
     params: { reportEvery: 8000 },
     acts: [initialHotspotMove],
-    seed: 1,
     speed: 5,
     shows: { by: 60_000, parts: { 'budget.again': 2, 'lease.waits': 2 } },
   },
@@ -48,7 +46,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'requests 10% headroom.',
     params: { hears: 'used' },
     acts: [initialHotspotMove, { at: 60_000, set: { extra: 0.1 } }],
-    seed: 1,
     speed: 5,
     shows: { by: 120_000, parts: { 'budget.again': 3, 'call.limitNo': 5000 } },
   },
@@ -59,9 +56,7 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'Cell 1 cannot reach the parent from 15 s to 55 s. It keeps its last limit while the parent reassigns ' +
       'that quota to other cells.',
-    params: {},
     acts: [initialHotspotMove, { at: 15_000, do: 'cut' }, { at: 55_000, do: 'heal' }],
-    seed: 1,
     speed: 5,
     shows: { by: 70_000, parts: { 'lease.expires': 1, 'lease.returns': 1, 'call.exceeds': 500 } },
   },
@@ -74,7 +69,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'leases fall back to their safe capacity.',
     params: { alone: 'safe' },
     acts: [initialHotspotMove, { at: 22_000, do: 'cutAll' }, { at: 52_000, do: 'heal' }],
-    seed: 1,
     speed: 5,
     shows: { by: 70_000, parts: { 'lease.expires': 4, 'lease.returns': 4, 'call.parentNo': 15_000 } },
   },
@@ -85,10 +79,8 @@ export const presets: readonly Preset<typeof params>[] = [
       'Four lightly loaded cells each ask for twice their demand, which absorbs a small moving hotspot. A cell ' +
       'without a lease rejects its requests.',
     params: { rate: 30, crowd: 1.5, extra: 1, alone: 'stop' },
-    acts: [],
-    seed: 1,
     from: 2000,
     fault: ['cutAll', 'heal'],
     shows: { by: 30_000, parts: { 'report.yes': 100, 'budget.follows': 2 } },
   },
-]
+])

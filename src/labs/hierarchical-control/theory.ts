@@ -18,7 +18,6 @@ const fixed = defineTheory({
     'Once total load exceeds the budget, a larger hotspot changes nothing. The loss is the other cells’ unused quota.',
   x: { name: 'crowd', label: 'Hotspot multiplier', min: 1, max: 8 },
   y: { label: 'Fraction of achievable throughput' },
-  curves: [{}],
   expected({ crowd }) {
     const { budget, rate } = defaultValue
     const quarter = budget / CELL_COUNT
@@ -44,7 +43,6 @@ const messageOverhead = defineTheory({
   pitfall: 'The overhead is independent of traffic. Centralized limiting needs two messages per request.',
   x: { name: 'every', label: 'Report interval, in seconds', min: 0.5, max: 10 },
   y: { label: 'Messages per second' },
-  curves: [{}],
   expected: ({ every }) => (2 * CELL_COUNT) / every,
   once: ({ every }, random) => (2 * trial(UNTIL, { reportEvery: every * 1000 }, random).world.reports * 1000) / UNTIL,
   replications: 2,
@@ -63,7 +61,6 @@ const arrival = defineTheory({
   pitfall: 'This is an average. Rebalancing can take twice as long if the other cells happen to report higher demand.',
   x: { name: 'every', label: 'Report interval, in seconds', min: 0.5, max: 3 },
   y: { label: 'Seconds to reach 90% of the fair share' },
-  curves: [{}],
   expected: ({ every }) => 1.8 * every,
   once({ every }, random) {
     const reportEvery = every * 1000

@@ -10,7 +10,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     text:
       'The hotspot moves every {moveEvery}, at least as often as cells report, ' +
       'so the allocation is always out of date.',
-    acts: [],
     failure: { probe: 'served', atMost: 0.85, for: 30_000 },
     until: 90_000,
     message: 'The allocation lags behind the hotspot, and requests are rejected.',

@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 /** Schedules a sequence of utilization levels at a fixed interval. */
@@ -14,7 +15,7 @@ const nearlyFull: readonly PlannedAct[] = [
 ]
 
 /** Built-in scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'border',
     title: 'Near the threshold',
@@ -22,7 +23,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'Utilization is 79%, and a spare pool is needed above 80%. Both switches get the same noisy readings. At ' +
       '63 s, utilization rises to 90%.',
-    params: {},
     acts: nearlyFull,
     seed: 8,
     fault: ['fills', 'empties'],
@@ -44,7 +44,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'change at 63 s with a 2.5 s delay.',
     params: { band: 0, inARow: 5 },
     acts: nearlyFull,
-    seed: 1,
     speed: 5,
     shows: { by: 90_000, parts: { 'reading.tooFew': 40, 'own.staysOff': 20, 'own.confirmsOn': 1 } },
   },
@@ -57,7 +56,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'detected 6 s late.',
     params: { band: 0, hold: 10_000 },
     acts: nearlyFull,
-    seed: 1,
     speed: 5,
     shows: { by: 90_000, parts: { 'reading.tooSoon': 30, 'single.rises': 25 } },
   },
@@ -112,7 +110,6 @@ export const presets: readonly Preset<typeof params>[] = [
       1000,
       ...Array.from({ length: 40 }, (_, n) => (n < 20 ? 62 + 2 * n : 98 - 2 * (n - 20)) / 100),
     ),
-    seed: 1,
     speed: 2,
     shows: { by: 45_000, parts: { 'own.turnsOn': 1, 'own.turnsOff': 1 } },
   },
@@ -121,11 +118,10 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Play',
     description: 'The spare pool is needed above 60% utilization. Your switch turns it on above 72% and off below 48%.',
     params: { threshold: 0.6, band: 0.12, level: 0.54, noise: 0.03 },
-    acts: [],
     seed: 4,
     speed: 2,
     from: 10_000,
     fault: ['wild'],
     shows: { by: 30_000, parts: { 'reading.between': 60 } },
   },
-]
+])

@@ -1,5 +1,6 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 /** A single 20% load increase. */
@@ -14,16 +15,14 @@ const surges: readonly PlannedAct[] = [
 ]
 
 /** Built-in scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'late',
     title: 'Stale metrics',
     watch: 'Watch the instances after one load change.',
     description:
       'The load rises once, by 20%. With a gain of 50% and metrics that are 2 s old, the controller never settles.',
-    params: {},
     acts: more,
-    seed: 1,
     speed: 2,
     fault: ['more', 'usual'],
     pauseAt: { probe: 'ready', atMost: 0 },
@@ -45,9 +44,7 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'From 30 s, the controller accounts for adjustments that it cannot see yet. It settles in 5 s with the ' +
       'same gain and delay.',
-    params: {},
     acts: [...more, { at: 30_000, set: { cure: 'remembers' } }],
-    seed: 1,
     speed: 5,
     shows: { by: 60_000, parts: { 'balance.overshoots': 3, 'balance.undershoots': 3 } },
   },
@@ -60,7 +57,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'to 2 s and the count settles.',
     params: { gain: 1, cure: 'waits', wait: 1500 },
     acts: [...more, { at: 30_000, set: { wait: 2000 } }],
-    seed: 1,
     speed: 5,
     shows: { by: 60_000, parts: { 'loop.waits': 60, 'balance.overshoots': 2, 'balance.undershoots': 2 } },
   },
@@ -73,7 +69,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'load changes, and the oscillation grows.',
     params: { gain: 0.3 },
     acts: [...more, { at: 40_000, set: { cure: 'averages', load: 1000 } }],
-    seed: 1,
     speed: 10,
     shows: { by: 100_000, parts: { 'balance.overshoots': 8, 'balance.undershoots': 8 } },
   },
@@ -86,7 +81,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'count settles 10 away from the target.',
     params: { rule: 'thresholds' },
     acts: [...more, { at: 30_000, set: { band: 12 } }],
-    seed: 1,
     speed: 5,
     shows: { by: 60_000, parts: { 'loop.adds': 10, 'loop.removes': 10, 'loop.fits': 60 } },
   },
@@ -99,7 +93,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'scale-down by 18 s, or 6 s with anti-windup.',
     params: { rule: 'sum', gain: 0.12, most: 150, antiWindup: false },
     acts: surges,
-    seed: 1,
     speed: 10,
     shows: { by: 140_000, parts: { 'loop.full': 2, 'balance.overshoots': 1, 'balance.calms': 1 } },
   },
@@ -112,7 +105,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'actual state is revealed at 45 s.',
     params: { rule: 'hand', delay: 6000, blind: true, moves: true },
     acts: [{ at: 45_000, set: { blind: false } }],
-    seed: 1,
     shows: { by: 60_000, parts: { 'balance.lacks': 1, 'balance.overshoots': 1, 'balance.undershoots': 1 } },
   },
   {
@@ -121,11 +113,9 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'The controller sees fresh metrics and follows the load. With a delay, a little noise is enough to start an oscillation.',
     params: { delay: 0, gain: 0.8, noise: 0.3, derivativeTime: 0.5 },
-    acts: [],
-    seed: 1,
     speed: 5,
     from: 20_000,
     fault: ['more', 'usual'],
     shows: { by: 30_000, parts: { 'loop.looks': 60 } },
   },
-]
+])

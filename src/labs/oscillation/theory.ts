@@ -31,7 +31,6 @@ const thermostat = defineTheory({
   expected: ({ d, h, r }) => r * (d + 1 + Math.floor(h / r)),
   once: ({ d, h, r }, random) =>
     Math.max(...missing({ rule: 'thresholds', goesOn: true, step: r, band: h, delay: d * CONTROL_PERIOD }, random)),
-  replications: 1,
   rows: [
     { at: { d: 4, r: 2, h: 4 }, printed: 14, absolute: 0 },
     { at: { d: 4, r: 2, h: 10 }, printed: 20, absolute: 0 },
@@ -60,7 +59,6 @@ const resting = defineTheory({
     const errors = missing({ rule: 'thresholds', step: r, band: h, delay: d * CONTROL_PERIOD }, random)
     return (Math.max(...errors) - Math.min(...errors)) / 2
   },
-  replications: 1,
   rows: [
     { at: { d: 4, r: 2, h: 4 }, printed: 0, absolute: 0 },
     { at: { d: 5, r: 2, h: 4 }, printed: 6, absolute: 0 },
@@ -89,7 +87,6 @@ const averaging = defineTheory({
   expected: ({ d, w }) => averagedGainLimit(d, w),
   once: ({ d, w }, random) =>
     bisectGain(0.02, 1, (gain) => grows({ gain, cure: 'averages', averaged: w, delay: d * CONTROL_PERIOD }, random)),
-  replications: 1,
   rows: [
     { at: { d: 4, w: 3 }, printed: 0.293, relative: 0.01 },
     { at: { d: 4, w: 5 }, printed: 0.256, relative: 0.01 },
@@ -108,7 +105,6 @@ const loss = defineTheory({
   curves: [{ lost: 1 }, { lost: 2 }],
   expected: ({ gain, lost }) => (lost * CONTROL_PERIOD) / 1000 / gain,
   once: ({ gain, lost }, random) => missing({ gain, lost }, random).at(-1)!,
-  replications: 1,
   rows: [
     { at: { gain: 0.1, lost: 1 }, printed: 5, relative: 0.03 },
     { at: { gain: 0.2, lost: 2 }, printed: 5, relative: 0.03 },

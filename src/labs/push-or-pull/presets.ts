@@ -1,5 +1,6 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { FleetParams, params } from './params.ts'
 
 export const addWorkerAt = (at: number): PlannedAct => ({ at, do: 'more' })
@@ -10,7 +11,7 @@ export const stopControllerAt = (at: number): PlannedAct => ({ at, do: 'away', w
 export const noWorkerFailures: Partial<FleetParams> = { lifetime: 0 }
 
 /** The lab's scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'release',
     title: 'One more worker',
@@ -18,9 +19,7 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'At 2 s the desired worker count rises from 3 to 4. The network drops 5% of messages, and workers ' +
       'occasionally die.',
-    params: {},
     acts: [addWorkerAt(2000)],
-    seed: 1,
     speed: 5,
     fault: ['away'],
     pauseAt: { probe: 'sinceChange', atLeast: 58_000 },
@@ -44,7 +43,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'retries a lost acknowledgement applies it twice.',
     params: { ...noWorkerFailures, commands: 'change', way: 'ack' },
     acts: [addWorkerAt(2000), addWorkerAt(8000), removeWorkerAt(14_000), addWorkerAt(20_000)],
-    seed: 1,
     speed: 2,
     shows: { by: 30_000, parts: { 'controller.changes': 4, 'messages.order': 420 } },
   },
@@ -55,7 +53,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description: 'The controller crashes 30 ms after the change and loses its in-memory retry list.',
     params: { ...noWorkerFailures, way: 'ack' },
     acts: [addWorkerAt(2000), stopControllerAt(2030)],
-    seed: 1,
     speed: 2,
     shows: { by: 25_000, parts: { 'controller.crashes': 1, 'controller.returns': 1, 'watch.refused': 100 } },
   },
@@ -68,7 +65,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'agent out of sync.',
     params: { ...noWorkerFailures, loss: 0 },
     acts: [stopControllerAt(1500), addWorkerAt(2000)],
-    seed: 1,
     speed: 2,
     shows: { by: 25_000, parts: { 'controller.unheard': 1, 'watch.resumes': 100 } },
   },
@@ -80,7 +76,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'Half of the agents are partitioned from 1 s to 13 s and miss the change at 2 s. Plain push never resends it.',
     params: noWorkerFailures,
     acts: [{ at: 1000, do: 'cut', with: { lasts: 12_000 } }, addWorkerAt(2000)],
-    seed: 1,
     speed: 2,
     shows: { by: 30_000, parts: { 'controller.changes': 1, 'watch.breaks': 45, 'messages.order': 500 } },
   },
@@ -93,7 +88,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'synchronized waves.',
     params: { ...noWorkerFailures, agents: 1000, spread: 0, way: 'watch' },
     acts: [stopControllerAt(5000), addWorkerAt(7000)],
-    seed: 1,
     shows: { by: 15_000, parts: { 'watch.refused': 5000, 'watch.resumes': 1000 } },
   },
   {
@@ -101,9 +95,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Playground',
     description: 'The desired state of twenty agents changes every few seconds. No message is lost and no worker dies.',
     params: { ...noWorkerFailures, agents: 20, changes: 24, way: 'watch', loss: 0, latency: 300, pullEvery: 2000 },
-    acts: [],
     seed: 9,
     fault: ['kill', 'resume'],
     shows: { by: 30_000, parts: { 'controller.changes': 4, 'watch.told': 80 } },
   },
-]
+])

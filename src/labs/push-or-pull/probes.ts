@@ -7,6 +7,7 @@ import {
   selectedBy,
   timeUntil,
   usageCounter,
+  usageTotal,
   withScope,
 } from '../../contract/declare.ts'
 import { totalOutOfSyncTime } from '../../engines/reconciliation/fleet.ts'
@@ -74,11 +75,8 @@ export const probes = {
     'way',
     runStatistic('Peak requests per second', '', ({ peak }, values) => peak[selectedStrategy(values)]!),
   ),
-  sinceChange: withScope(
-    { covers: 'usage' },
-    gauge('Time since the last change', 'ms', ({ changedAt, desired }, _, now) =>
-      desired.revision > 0 ? now - changedAt : NaN,
-    ),
+  sinceChange: usageTotal('Time since the last change', 'ms', ({ changedAt, desired }, _, now) =>
+    desired.revision > 0 ? now - changedAt : NaN,
   ),
   wrongPush: wrong(PUSH, 'push'),
   wrongAck: wrong(ACK, 'acknowledged push'),

@@ -25,7 +25,6 @@ const lost = defineTheory({
   pitfall: 'Sending twice squares the loss rate but never eliminates it, and does not repair later worker failures.',
   x: { name: 'loss', label: 'Message loss rate', min: 0, max: 0.5 },
   y: { label: 'Fraction of agents' },
-  curves: [{}],
   expected: ({ loss }) => loss,
   once: ({ loss }, random) => after(1000, { loss }, random).fleets[PUSH]!.outOfSync / AGENTS,
   replications: 6,
@@ -43,7 +42,6 @@ const repeated = defineTheory({
   pitfall: 'The agent applies the command 1 ÷ (1 − p) times on average, so the command must be idempotent.',
   x: { name: 'loss', label: 'Message loss rate', min: 0, max: 0.5 },
   y: { label: 'Messages per agent' },
-  curves: [{}],
   expected: ({ loss }) => (2 - loss) / ((1 - loss) * (1 - loss)),
   once: ({ loss }, random) => after(60_000, { loss }, random).fleets[ACK]!.messages / AGENTS,
   replications: 2,
@@ -61,7 +59,6 @@ const turns = defineTheory({
   pitfall: 'The last agent converges only after a full interval, or later if its poll is lost.',
   x: { name: 'time', label: 'Seconds after the change', min: 0, max: 10 },
   y: { label: 'Fraction of agents' },
-  curves: [{}],
   expected: ({ time }) => 1 - time / 10,
   once: ({ time }, random) =>
     after(time * 1000 + 2, { pullEvery: 10_000, latency: 1 }, random).fleets[PULL]!.outOfSync / AGENTS,
@@ -103,7 +100,6 @@ const storm = defineTheory({
   pitfall: 'This is the long-run mean. The rate peaks soon after the crash, because all agents disconnect together.',
   x: { name: 'spread', label: 'Reconnect jitter, seconds', min: 1, max: 20 },
   y: { label: 'Attempts per second from 1,000 agents' },
-  curves: [{}],
   expected: ({ spread }) => AGENTS / (MIN_RECONNECT_DELAY / 1000 + spread / 2),
   once({ spread }, random) {
     const acts = [{ at: 0, event: { type: 'controllerCrash', duration: 60_000 } }] as const

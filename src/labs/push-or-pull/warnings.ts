@@ -7,7 +7,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     param: 'resyncEvery',
     when: ({ lifetime, resyncEvery, way }) => way === 'watch' && resyncEvery === 0 && lifetime > 0,
     text: 'A watch only reports changes to the desired state. Without a resync, a dead worker goes unnoticed.',
-    acts: [],
     failure: { probe: 'wrongShare', atLeast: 0.1, for: 10_000 },
     until: 120_000,
     message: 'Workers have died, and nothing replaces them.',

@@ -1,8 +1,7 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { LimiterParams, params } from './params/index.ts'
-
-type LimiterPreset = Preset<typeof params>
 
 const onlyRows = (...names: readonly (keyof LimiterParams & `show${string}`)[]): Partial<LimiterParams> => ({
   showTokenBucket: false,
@@ -43,7 +42,7 @@ export const playLimits: Partial<LimiterParams> = {
 }
 
 /** Built-in scenarios. The first is the default. */
-export const presets: readonly LimiterPreset[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'boundary',
     title: 'Burst across the boundary',
@@ -52,7 +51,6 @@ export const presets: readonly LimiterPreset[] = [
       'Eleven calls arrive just before the window resets at 5 s, and eleven just after. The fixed window ' +
       'allows nearly twice its limit; the sliding log stays within it. See Algorithms side by side.',
     params: onlyRows('showFixedWindow', 'showSlidingLog'),
-    acts: [],
     seed: 7,
     fault: ['burst'],
     pauseAt: { probe: 'fixedMost', atLeast: 17 },
@@ -84,7 +82,6 @@ export const presets: readonly LimiterPreset[] = [
       { at: 2000, do: 'burst', with: { calls: 15 } },
       ...oneByOne(10_000, 50, 11),
     ],
-    seed: 1,
     shows: { by: 12_000, parts: { 'bucket.allows': 41, 'bucket.refuses': 10 } },
   },
   {
@@ -132,7 +129,6 @@ export const presets: readonly LimiterPreset[] = [
       focus: 'tokenBucket',
     },
     acts: [{ at: 20_000, set: { longestWait: 0 } }],
-    seed: 1,
     shows: {
       by: 25_000,
       parts: { 'bucket.waits': 20, 'bucket.goesOn': 20, 'bucket.tooLong': 10, 'bucket.lacks': 15 },
@@ -191,7 +187,6 @@ export const presets: readonly LimiterPreset[] = [
       refill: 20,
       focus: 'slidingLog',
     },
-    acts: [],
     seed: 11,
     shows: { by: 60_000, parts: { 'bucket.allows': 1000, 'bucket.refuses': 100 } },
   },
@@ -214,7 +209,6 @@ export const presets: readonly LimiterPreset[] = [
       { at: 4000, do: 'setTokens', with: { tokens: 45 } },
       { at: 5000, do: 'call' },
     ],
-    seed: 1,
     shows: { by: 6000, parts: { 'bucket.takes': 1, 'bucket.allows': 1 } },
   },
   {
@@ -232,7 +226,6 @@ export const presets: readonly LimiterPreset[] = [
       patternSpread: 2500,
       background: 0.5,
     },
-    acts: [],
     seed: 7,
     fault: ['burst'],
     pauseAt: { part: 'bucket.refuses', times: 12 },
@@ -260,7 +253,6 @@ export const presets: readonly LimiterPreset[] = [
       clock: 'server',
       ...playLimits,
     },
-    acts: [],
     seed: 7,
     from: 2000,
     fault: ['burst'],
@@ -286,7 +278,6 @@ export const presets: readonly LimiterPreset[] = [
       patternCalls: 0,
       patternSpread: 0,
     },
-    acts: [],
     seed: 2,
     from: 8000,
     fault: ['burst'],
@@ -317,10 +308,9 @@ export const presets: readonly LimiterPreset[] = [
       addressRate: 30,
       globalRate: 16,
     },
-    acts: [],
     seed: 2,
     from: 2000,
     fault: ['flood', 'endFlood'],
     shows: { by: 10_000, parts: { 'gates.allows': 40, 'gates.readsThird': 5 } },
   },
-]
+])

@@ -1,6 +1,6 @@
 import type { RingBuffer } from '../../base/ring-buffer.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { withScope } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, usageCounter, withScope } from '../../contract/declare.ts'
 import { type KeyedStore, peekState } from '../../engines/rate-limit/keyed-store.ts'
 import type { LimiterConfig, LimiterState } from '../../engines/rate-limit/limiter.ts'
 import { nominalLimit } from './model/bounds.ts'
@@ -15,33 +15,19 @@ type LimiterProbe = Probe<typeof params, LimiterWorld>
 
 type Counts = { [K in keyof LimiterTotals]: LimiterTotals[K] extends number ? K : never }[keyof LimiterTotals]
 
-const total = (name: Counts, label: string): LimiterProbe => ({
-  label,
-  unit: 'calls',
-  kind: 'count',
-  covers: 'total',
-  read: ({ totals }) => totals[name],
-})
+const total = (name: Counts, label: string): LimiterProbe => counter(label, 'calls', ({ totals }) => totals[name])
 
 const configOf = (world: LimiterWorld, lane: number): LimiterConfig =>
   (world.configs.single.find((item) => item.lane === lane) as { readonly config: LimiterConfig }).config
 
-const level = (lane: LaneKey, label: string, unit: 'tokens' | 'calls'): LimiterProbe => ({
-  label,
-  unit,
-  kind: 'level',
-  covers: 'now',
-  read: (world, { limiting }, now) =>
+const level = (lane: LaneKey, label: string, unit: 'tokens' | 'calls'): LimiterProbe =>
+  gauge(label, unit, (world, { limiting }, now) =>
     limiting ? limiterLevel(world, configOf(world, limiterIndex[lane]), limiterIndex[lane], world.key, now) : NaN,
-})
+  )
 
 /** Measures the token balance of a user's key; NaN if the user does not exist. */
-const tokensOf = (user: number): LimiterProbe => ({
-  label: `Tokens of user ${user}`,
-  unit: 'tokens',
-  kind: 'level',
-  covers: 'now',
-  read: (world, settings, now) =>
+const tokensOf = (user: number): LimiterProbe =>
+  gauge(`Tokens of user ${user}`, 'tokens', (world, settings, now) =>
     user > settings.users || !settings.limiting
       ? NaN
       : limiterLevel(
@@ -51,15 +37,10 @@ const tokensOf = (user: number): LimiterProbe => ({
           keyOf(settings, user),
           now,
         ),
-})
+  )
 
-const ofLane = (column: 'admitted' | 'refused', lane: LaneKey, label: string): LimiterProbe => ({
-  label,
-  unit: 'calls',
-  kind: 'count',
-  covers: 'total',
-  read: ({ totals }) => totals[column][limiterIndex[lane]] as number,
-})
+const ofLane = (column: 'admitted' | 'refused', lane: LaneKey, label: string): LimiterProbe =>
+  counter(label, 'calls', ({ totals }) => totals[column][limiterIndex[lane]] as number)
 
 const max = (lane: LaneKey, label: string): LimiterProbe => ({
   label,
@@ -131,13 +112,7 @@ export const probes = {
   ),
   released: withScope({ covers: 'usage' }, total('released', 'Released by the leaky queue')),
   waited: total('waited', 'Had to wait for a token'),
-  waiting: {
-    label: 'Waiting for a token',
-    unit: 'calls',
-    kind: 'level',
-    covers: 'now',
-    read: ({ waiting }) => waiting,
-  },
+  waiting: gauge('Waiting for a token', 'calls', ({ waiting }) => waiting),
   tokensFirst: tokensOf(1),
   tokensSecond: tokensOf(2),
   tokensThird: tokensOf(3),
@@ -183,13 +158,9 @@ export const probes = {
         (stats.peak[limiterIndex[settings.focus]] as number) - nominalLimit(settings, limiterIndex[settings.focus]),
       ),
   },
-  kept: {
-    label: 'Values stored per user by the charted limiter',
-    unit: '',
-    kind: 'level',
-    covers: 'now',
-    read: (world, { focus }) => countStoredValues(world, limiterIndex[focus]),
-  },
+  kept: gauge('Values stored per user by the charted limiter', '', (world, { focus }) =>
+    countStoredValues(world, limiterIndex[focus]),
+  ),
   refusedShare: {
     label: 'Rejection rate of the charted limiter',
     unit: 'share',
@@ -215,38 +186,20 @@ export const probes = {
   refusedByWindow: refusedBy('Rejected by the sustained limit', 'sustained'),
   refusedByAddress: refusedBy('Rejected by the per-IP limit', 'address', 'gateAddress'),
   refusedByAll: refusedBy('Rejected by the global limit', undefined, 'gateGlobal'),
-  shareOfFirst: {
-    label: 'User 1’s share of allowed calls',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ totals }) => share(totals.followedFirst, totals.followedFirst + totals.followedOthers),
-  },
-  offeredShare: {
-    label: 'User 1’s share of all calls',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ totals }) => share(totals.first, totals.calls),
-  },
-  othersRefused: {
-    label: 'Multi-tier rejection rate for other users',
-    unit: 'share',
-    kind: 'level',
-    covers: 'run',
-    read: ({ totals }) => {
-      const lane = limiterIndex.gates
-      const refused = (totals.refused[lane] as number) - (totals.refusedFirst[lane] as number)
-      return share(refused, totals.calls - totals.first)
-    },
-  },
-  firstAdmitted: {
-    label: 'Calls from user 1 allowed by the multi-tier limiter',
-    unit: 'calls',
-    kind: 'count',
-    covers: 'usage',
-    read: ({ totals }) => totals.admittedFirst[limiterIndex.gates] as number,
-  },
+  shareOfFirst: runStatistic('User 1’s share of allowed calls', 'share', ({ totals }) =>
+    share(totals.followedFirst, totals.followedFirst + totals.followedOthers),
+  ),
+  offeredShare: runStatistic('User 1’s share of all calls', 'share', ({ totals }) => share(totals.first, totals.calls)),
+  othersRefused: runStatistic('Multi-tier rejection rate for other users', 'share', ({ totals }) => {
+    const lane = limiterIndex.gates
+    const refused = (totals.refused[lane] as number) - (totals.refusedFirst[lane] as number)
+    return share(refused, totals.calls - totals.first)
+  }),
+  firstAdmitted: usageCounter(
+    'Calls from user 1 allowed by the multi-tier limiter',
+    'calls',
+    ({ totals }) => totals.admittedFirst[limiterIndex.gates] as number,
+  ),
   sharedAdmitted: withScope(
     { covers: 'usage' },
     ofLane('admitted', 'distributed', 'Allowed by the distributed limiter'),

@@ -7,7 +7,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     param: 'capacity',
     when: ({ capacity, code, cost, focus }) => focus === 'tokenBucket' && code !== 'document' && cost > capacity,
     text: 'A call costs {cost} tokens and the bucket holds {capacity}. No call can pass.',
-    acts: [],
     failure: { probe: 'refusedShare', atLeast: 1, for: 10_000 },
     until: 20_000,
     message: 'Every call is rejected even though the bucket is full.',

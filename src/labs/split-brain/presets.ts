@@ -1,5 +1,6 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import { raftProfiles } from '../../engines/raft/profiles.ts'
 import type { params } from './params.ts'
 
@@ -14,7 +15,7 @@ export const repeatActs = (times: number, period: number, acts: (at: number, tur
 const fromProfile = (profile: keyof typeof raftProfiles) => ({ profile, ...raftProfiles[profile].impliedParams })
 
 /** The lab's scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'document',
     title: 'Three against two',
@@ -22,7 +23,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'A and B are partitioned from 3 s to 15 s. The other three elect a leader, A steps down, and no ' +
       'committed write is lost.',
-    params: {},
     acts: partitionBetween(3000, 15_000),
     seed: 5,
     from: 1000,
@@ -113,7 +113,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description:
       'Four live nodes split evenly, so neither side can commit. At 9 s the fifth node starts on one side. At ' +
       '15 s it is isolated too.',
-    params: {},
     acts: [
       { at: 0, do: 'crash', with: { node: 4 } },
       { at: 3000, do: 'part' },
@@ -157,11 +156,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Playground',
     description: 'Five nodes with majority quorums commit a few writes per second. The leader’s disk can sustain 15.',
     params: { writeRate: 3, readRate: 0, latency: 50, heartbeat: 200, diskRate: 15, checkQuorum: false },
-    acts: [],
     seed: 5,
     fault: ['part', 'heal'],
     shows: { by: 20_000, parts: { 'decision.decides': 40 } },
   },
-]
-
-export const seeds = [1, 2, 3, 4, 5]
+])

@@ -1,5 +1,14 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, runStatistic, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
+import {
+  counter,
+  gauge,
+  runStatistic,
+  runTotal,
+  timeUntil,
+  usageCounter,
+  usageTotal,
+  withScope,
+} from '../../contract/declare.ts'
 import { isLeader } from '../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
 import { percentile, runPercentile } from '../../kits/latencies.ts'
@@ -66,10 +75,7 @@ export const probes: Readonly<Record<string, Probe<typeof params, ClusterWorld>>
     ({ leaders }, _, now) => leaders.without + (leaders.count === 0 ? now - leaders.since : 0),
   ),
   needless: runTotal('Unnecessary elections', '', ({ counts }) => counts.needless),
-  agreed: withScope(
-    { covers: 'usage' },
-    gauge('Time since the logs converged', 'ms', ({ convergedAt }, _, now) => now - convergedAt),
-  ),
+  agreed: usageTotal('Time since the logs converged', 'ms', ({ convergedAt }, _, now) => now - convergedAt),
   messages: replicaProbes.messages,
   traffic: runStatistic(
     'Mean message rate',

@@ -4,7 +4,7 @@ import { Random, seededStreams } from '../../sim/random.ts'
 import { exporters } from './exporters.ts'
 import { importers } from './importers.ts'
 import type { params } from './params.ts'
-import { partitionBetween, repeatActs, seeds } from './presets.ts'
+import { partitionBetween, repeatActs } from './presets.ts'
 
 const faults = { acts: ['part', 'heal', 'link', 'crash', 'restart'], maxActs: 8, until: 10_000, runs: 60 }
 
@@ -25,7 +25,7 @@ export const sweepMaps: readonly SweepMap<typeof params>[] = [
         partitionBetween(at, at + 3000, [...'ABCDE'].filter(() => random.bernoulli(0.4)).join('')),
       )
     },
-    seeds: [...seeds, 6, 7, 8],
+    seeds: [1, 2, 3, 4, 5, 6, 7, 8],
     until: 21_000,
     probe: 'confirmed',
     drawn: 21_000,

@@ -1,5 +1,5 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 export const manyKeysParams = { keys: 500, clients: 20_000, cores: 20, recomputeTime: 100, scope: 'shared' } as const
@@ -11,14 +11,12 @@ const down = (from: number, until: number) => [
 const writes = (from: number) => [from, from + 100].map((at) => ({ at, do: 'write' }))
 
 /** The lab's scenarios. The first one is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'expiry',
     title: 'One key expires',
     watch: 'Watch who recomputes the key when it expires.',
     description: 'At 5 s the key expires. Every read starts the same query, and the duplicates slow each other down.',
-    params: {},
-    acts: [],
     seed: 3,
     from: 2000,
     fault: ['expire'],
@@ -45,7 +43,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 14_000, set: { scope: 'shared' } },
       { at: 20_000, do: 'killAll' },
     ],
-    seed: 1,
     shows: { by: 21_000, parts: { 'read.fails': 20_000, 'read.woken': 1900 } },
   },
   {
@@ -56,7 +53,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'Each of 20 servers runs one query per expiry. From 12 s, a shared lock reduces that to one query in total.',
     params: { profile: 'singleflight' },
     acts: [{ at: 12_000, set: { profile: 'own', scope: 'shared' } }],
-    seed: 1,
     shows: { by: 17_000, parts: { 'refresh.repeats': 38, 'entry.stores': 3 } },
   },
   {
@@ -73,7 +69,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 14_300, do: 'kill' },
       { at: 20_000, set: { lockTtl: 60 } },
     ],
-    seed: 1,
     fault: ['kill'],
     shows: { by: 22_000, parts: { 'entry.empties': 2, 'read.woken': 5000, 'refresh.repeats': 3 } },
   },
@@ -86,7 +81,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'makes the refresh earlier.',
     params: { profile: 'xfetch' },
     acts: [{ at: 20_000, set: { clients: 50_000 } }],
-    seed: 1,
     fault: ['purge'],
     shows: { by: 25_000, parts: { 'entry.renews': 5 } },
   },
@@ -99,7 +93,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'down from 26 s to 36 s.',
     params: { profile: 'nginx' },
     acts: [{ at: 12_000, set: { profile: 'nginxStale' } }, ...down(26_000, 36_000)],
-    seed: 1,
     shows: { by: 37_000, parts: { 'refresh.repeats': 700, 'entry.staysOld': 1000, 'entry.replaced': 3 } },
   },
   {
@@ -111,7 +104,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'At 12 s a lease prevents this.',
     params: { scope: 'shared', clients: 5000 },
     acts: [...writes(3000), { at: 11_000, set: { scope: 'lease' } }, ...writes(12_000)],
-    seed: 1,
     fault: ['write'],
     shows: { by: 13_000, parts: { 'read.storesOutdated': 1, 'read.discards': 1 } },
   },
@@ -123,7 +115,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'Keys cached together expire together, and per-key locks cannot help. From 13 s, TTL jitter spreads them out.',
     params: manyKeysParams,
     acts: [{ at: 13_000, set: { ttlJitter: 0.5 } }],
-    seed: 1,
     shows: { by: 9000, parts: { 'read.queries': 490, 'read.woken': 2000 } },
   },
   {
@@ -135,7 +126,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'outage, a purge removes the stale value early.',
     params: { ...refreshAheadParams, clients: 1000, grace: 3000, refreshPause: 500, followerPatience: 150 },
     acts: [...down(3000, 10_000), ...down(13_000, 18_000), { at: 16_000, do: 'purge' }].sort((a, b) => a.at - b.at),
-    seed: 1,
     shows: { by: 19_000, parts: { 'entry.keeps': 2, 'entry.graceEnds': 1, 'entry.dropsStale': 1, 'read.bypasses': 1 } },
   },
   {
@@ -155,11 +145,9 @@ export const presets: readonly Preset<typeof params>[] = [
       cores: 3,
       patience: 3000,
     },
-    acts: [],
-    seed: 1,
     from: 500,
     speed: 0.5,
     fault: ['stampede'],
     shows: { by: 10_000, parts: { 'entry.renews': 5 } },
   },
-]
+])

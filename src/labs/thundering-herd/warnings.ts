@@ -7,7 +7,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     param: 'lockTtl',
     when: ({ lockTtl, recomputeTime }) => lockTtl > 0 && lockTtl < recomputeTime,
     text: 'Recomputing takes {recomputeTime}. The lock expires sooner, so another reader starts a duplicate query.',
-    acts: [],
     failure: { probe: 'duplicates', atLeast: 1 },
     until: 15_000,
     message: 'The lock expired early, and a duplicate query started.',

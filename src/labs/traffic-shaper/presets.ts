@@ -1,11 +1,11 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 const quiet = { calls: 0, films: 0, pages: 0 }
 
 /** The lab's scenarios. The first one is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'upload',
     title: 'An upload starts',
@@ -38,7 +38,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 3000, do: 'mislabel' },
       { at: 10_000, set: { scheduler: 'htb' } },
     ],
-    seed: 1,
     fault: ['mislabel', 'repair'],
     shows: { by: 12_000, parts: { 'htb.reachesCeiling': 20 } },
   },
@@ -54,7 +53,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 2000, do: 'upload' },
       { at: 8000, set: { scheduler: 'drr' } },
     ],
-    seed: 1,
     shows: { by: 12_000, parts: { 'packet.full': 5000, 'calls.recovers': 1 } },
   },
   {
@@ -69,7 +67,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 6000, set: { shapedTo: 1 } },
       { at: 12_000, set: { shapedTo: 0.9 } },
     ],
-    seed: 1,
     fault: ['slow', 'repair'],
     shows: { by: 20_000, parts: { 'packet.modemFull': 1, 'calls.recovers': 1 } },
   },
@@ -85,7 +82,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 20_000, set: { webBurst: 100_000 } },
       { at: 40_000, set: { webCburst: 100_000 } },
     ],
-    seed: 1,
     speed: 2,
     fault: ['page'],
     shows: { by: 44_000, parts: { 'htb.stops': 1000 } },
@@ -112,7 +108,6 @@ export const presets: readonly Preset<typeof params>[] = [
       { at: 12_000, set: { uploadsBurst: 125_000 } },
       { at: 24_000, set: { uploadsLimit: 'shape' } },
     ],
-    seed: 1,
     shows: { by: 26_000, parts: { 'packet.overLimit': 50 } },
   },
   {
@@ -124,7 +119,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'instead of per connection.',
     params: { ...quiet, uploads: 8, uploadsB: 1, scheduler: 'drr', between: 'connection', inside: 'fqCodel' },
     acts: [{ at: 12_000, set: { between: 'household' } }],
-    seed: 1,
     shows: { by: 14_000, parts: { 'packet.late': 100 } },
   },
   {
@@ -136,7 +130,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'guarantees are cut to 9 Mbit/s.',
     params: { scheduler: 'htb', modem: true, shapedTo: 0.9, class: 'uploads', uploadsRate: 8 },
     acts: [{ at: 9000, set: { uploadsRate: 3 } }],
-    seed: 1,
     shows: { by: 18_000, parts: { 'calls.suffers': 1, 'calls.recovers': 1 } },
   },
   {
@@ -160,7 +153,6 @@ export const presets: readonly Preset<typeof params>[] = [
       callsCburst: 10_000,
     },
     acts: [{ at: 5000, set: { films: 3 } }],
-    seed: 1,
     shows: { by: 8000, parts: { 'packet.overLimit': 1000, 'packet.full': 100 } },
   },
   {
@@ -171,8 +163,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'A shaper allows 5 Mbit/s, but its bucket holds 10 MB. Uploads use the whole 20 Mbit/s link for about 5 s ' +
       'before the limit applies.',
     params: { ...quiet, lineRate: 20, shapedTo: 0.25, shaperBurst: 10_000_000, room: 100 },
-    acts: [],
-    seed: 1,
     shows: { by: 10_000, parts: { 'packet.held': 1000 } },
   },
   {
@@ -194,10 +184,8 @@ export const presets: readonly Preset<typeof params>[] = [
       webRate: 0.3,
       uploadsRate: 0.5,
     },
-    acts: [],
-    seed: 1,
     speed: 0.5,
     fault: ['mislabel', 'repair'],
     shows: { by: 5000, parts: { 'packet.shapedToLine': 1000 } },
   },
-]
+])

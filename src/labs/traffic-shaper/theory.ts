@@ -39,7 +39,6 @@ const conservation = defineTheory({
     'This assumes unresponsive senders. Uploads in this lab react to loss, so dropping packets shortens their queue.',
   x: { name: 'scheduler', label: 'FIFO, priority, round robin, DRR, WF2Q+, fq', min: 1, max: 6, whole: true },
   y: { label: 'Σ load × wait, ms' },
-  curves: [{}],
   expected: () => (0.8 * 0.4) / (1 - 0.8),
   once: ({ scheduler }, random) => 0.8 * meanWait(kinds[scheduler - 1]!, random),
   replications: 8,
@@ -54,7 +53,6 @@ const priority = defineTheory({
   pitfall: 'Even the top class waits, because a transmission in progress is not preempted.',
   x: { name: 'k', label: 'Class k', min: 1, max: 3, whole: true },
   y: { label: 'Mean wait, ms' },
-  curves: [{}],
   expected: ({ k }) => 0.4 / ((1 - loadUpTo[Math.round(k) - 1]!) * (1 - loadUpTo[Math.round(k)]!)),
   once: ({ k }, random) => meanWait('priority', random, k - 1),
   replications: 8,
@@ -80,7 +78,6 @@ const maxMin = defineTheory({
     const sent = replay(createDiscipline(wfq ? 'wfq' : 'drr', { weights: [1, 1, 1, weight] }), SIZE, arrivals, 2000)
     return sent.filter(({ mark }) => mark === 3).length / 200
   },
-  replications: 1,
   rows: [0, 1].map((wfq) => ({ at: { weight: 3, wfq }, printed: 5.4, relative: 0.01 })),
 })
 
@@ -92,7 +89,6 @@ const deficit = defineTheory({
   pitfall: 'This is an upper bound. Mixed packet sizes approach it, but equal sizes do not.',
   x: { name: 'quantum', label: 'Quantum, bytes', min: 1500, max: 6000 },
   y: { label: 'Maximum service gap, bytes' },
-  curves: [{}],
   expected: ({ quantum }) => 2 * 1500 + quantum,
   once({ quantum }, random) {
     const arrivals = Array.from({ length: 20_000 }, (_, i): Arrival => [0, i % 2, random.bernoulli(0.5) ? 64 : 1500])
@@ -110,13 +106,11 @@ const delay = defineTheory({
   pitfall: 'The bound holds regardless of other traffic, but a low delay requires a large bandwidth share.',
   x: { name: 'burst', label: 'Burst σ, packets', min: 1, max: 30, whole: true },
   y: { label: 'Delay of the last packet, ms' },
-  curves: [{}],
   expected: ({ burst }) => burst * 10 + 1,
   once({ burst }) {
     const arrivals = Array.from({ length: 10 }, (_, flow) => packetTrain(flow, flow === 9 ? burst : 40, SIZE)).flat()
     return replay(createDiscipline('wfq'), SIZE, arrivals).filter(({ mark }) => mark === 9)[burst - 1]!.left + 1
   },
-  replications: 1,
   rows: [{ at: { burst: 12 }, printed: 121, absolute: 1 }],
 })
 
@@ -146,7 +140,6 @@ const policing = defineTheory({
     run.advance({ time: 15_000, event: Infinity })
     return rateOf(run.world.flows.delivered, UPLOADS, 10_000, run.now) / (5 * MBIT)
   },
-  replications: 1,
   rows: [10, 62, 125].map((burst) => ({ at: { burst, roundTrip: 50 }, absolute: 0.05 })),
 })
 

@@ -9,7 +9,6 @@ export const warnings: readonly Warning<typeof params>[] = [
     text:
       'Traffic is not shaped below the link rate, so the queue forms in the modem, ' +
       'where the scheduler has no effect.',
-    acts: [],
     failure: { probe: 'callP50', atLeast: 100, for: 1000 },
     until: 10_000,
     message: 'Voice packets wait in the modem behind the uploads.',

@@ -1,5 +1,6 @@
+import { definePresets } from '../../contract/declare.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { params, ShopParams } from './params.ts'
 
 export const partitionBetween = (from: number, until: number): readonly PlannedAct[] => [
@@ -11,16 +12,14 @@ export const partitionBetween = (from: number, until: number): readonly PlannedA
 export const priceParams: Partial<ShopParams> = { shared: 'price', latencyDistribution: 'exponential' }
 
 /** The lab's scenarios. The first is the default. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'tickets',
     title: '60 tickets',
     watch: 'Watch five shops keep selling during a partition.',
     description:
       'Five shops sell from one stock of 60 tickets. From 2 s to 12 s, two shops are partitioned from the other three.',
-    params: {},
     acts: partitionBetween(2000, 12_000),
-    seed: 1,
     fault: ['cut', 'heal'],
     pauseAt: { part: 'line.heals', times: 1 },
     summary: [
@@ -43,7 +42,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'With a CRDT, all replicas converge 2 s after the last like.',
     params: { shared: 'likes', rate: 20 },
     acts: [...partitionBetween(3000, 13_000), { at: 22_000, set: { rate: 0 } }],
-    seed: 1,
     shows: { by: 25_000, parts: { 'buyer.copyYes': 400, 'buyer.majorityNo': 50, 'meet.agrees': 1 } },
   },
   {
@@ -54,7 +52,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'Both sides of a partition add and remove twelve items. Merging by plain set union resurrects removed items.',
     params: { shared: 'basket' },
     acts: [...partitionBetween(3000, 13_000), { at: 15_000, set: { rate: 0 } }],
-    seed: 1,
     shows: { by: 20_000, parts: { 'meet.takes': 40, 'meet.agrees': 1 } },
   },
   {
@@ -65,7 +62,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'The seat is sold twice even on a healthy network, ' +
       'because the next buyer arrives before gossip spreads the first sale.',
     params: { stock: 1, rate: 5 },
-    acts: [],
     seed: 4,
     shows: { by: 10_000, parts: { 'buyer.oversells': 1, 'rights.runsOut': 1 } },
   },
@@ -76,7 +72,6 @@ export const presets: readonly Preset<typeof params>[] = [
     description: 'With R = W = 1, some reads are stale. At 30 s both quorums rise to 2, and stale reads stop.',
     params: priceParams,
     acts: [{ at: 30_000, set: { readAnswers: 2, writeAnswers: 2 } }],
-    seed: 1,
     speed: 2,
     shows: { by: 60_000, parts: { 'buyer.answersOld': 5, 'buyer.answersYes': 500 } },
   },
@@ -89,7 +84,6 @@ export const presets: readonly Preset<typeof params>[] = [
       'The sloppy quorum uses fallback nodes to stay available, but returns stale prices.',
     params: { ...priceParams, readAnswers: 2, writeAnswers: 2 },
     acts: partitionBetween(10_000, 30_000),
-    seed: 1,
     speed: 2,
     shows: { by: 60_000, parts: { 'buyer.answersNo': 50, 'buyer.answersOld': 50 } },
   },
@@ -98,9 +92,7 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Playground',
     description: 'Five shops start a new sale of 60 tickets every 15 s. Demand is too low to sell them all.',
     params: { rate: 2, saleEvery: 15_000, latency: 50 },
-    acts: [],
-    seed: 1,
     fault: ['cut', 'heal'],
     shows: { by: 20_000, parts: { 'replica.accepts': 25, 'replica.merges': 100 } },
   },
-]
+])

@@ -1,5 +1,14 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, runStatistic, runTotal, selectedBy, timeUntil, withScope } from '../../contract/declare.ts'
+import {
+  counter,
+  gauge,
+  runStatistic,
+  runTotal,
+  selectedBy,
+  timeUntil,
+  usageTotal,
+  withScope,
+} from '../../contract/declare.ts'
 import { counterValue } from '../../engines/crdt/counter.ts'
 import {
   evaluateRun,
@@ -56,18 +65,12 @@ const buyers = (result: keyof StrategyResult, label: string): Probe<typeof param
 
 /** Values sampled for charts, metrics and goals. */
 export const probes = {
-  sold: withScope(
-    { covers: 'usage' },
-    gauge(
-      'Requests accepted by the selected strategy',
-      '',
-      (world, values) => world.accepted[selectedStrategy(values)],
-    ),
+  sold: usageTotal(
+    'Requests accepted by the selected strategy',
+    '',
+    (world, values) => world.accepted[selectedStrategy(values)],
   ),
-  good: withScope(
-    { covers: 'usage' },
-    gauge('Correct results', '', (world, values) => selectedResult(world, values).correct),
-  ),
+  good: usageTotal('Correct results', '', (world, values) => selectedResult(world, values).correct),
   bad: withScope(
     { resets: true, wholeRun: 'badInRun' },
     selectedBy(
@@ -153,11 +156,8 @@ export const probes = {
       (world, values) => evaluateRun(world, selectedStrategy(values), values).rejected,
     ),
   ),
-  leastKnown: withScope(
-    { covers: 'usage' },
-    gauge('Merged count at the shop that knows least', '', ({ states }) =>
-      Math.min(...states.map((state) => counterValue(state.counter))),
-    ),
+  leastKnown: usageTotal('Merged count at the shop that knows least', '', ({ states }) =>
+    Math.min(...states.map((state) => counterValue(state.counter))),
   ),
   buyersServed: withScope({ covers: 'usage' }, buyers('correct', 'Buyers with a valid ticket')),
   buyersOversold: buyers('incorrect', 'Buyers with an oversold ticket'),

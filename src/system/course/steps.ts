@@ -72,7 +72,6 @@ const build: LessonStep<ShopParams> = {
       {
         when: [{ value: 'requests', above: 0 }],
         text: 'There is no service named “database” yet. Add one, and keep that name.',
-        example: {},
       },
     ],
   },
@@ -112,7 +111,7 @@ const breakIt: LessonStep<ShopParams> = {
           'marked as a cause.',
         example: { faults: ['catalog'] },
       },
-      { when: [{ value: 'failed', equals: 0 }], text: 'Without a fault, the system serves its clients.', example: {} },
+      { when: [{ value: 'failed', equals: 0 }], text: 'Without a fault, the system serves its clients.' },
     ],
   },
   result:
@@ -218,7 +217,6 @@ const fix: LessonStep<ShopParams> = {
         text:
           'The success rate is {recentSuccessRate}. Queries time out in a queue of {param.database.queue}, and ' +
           '{orders.calls.database.retry.attempts} attempts for each keep it full.',
-        example: {},
       },
       {
         when: [{ value: 'param.database.queue', below: 200 }],

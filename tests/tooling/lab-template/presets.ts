@@ -1,16 +1,14 @@
+import { definePresets } from '../../../src/contract/declare.ts'
 import { PLAY } from '../../../src/contract/play.ts'
-import type { Preset } from '../../../src/contract/preset.ts'
 import type { params } from './params.ts'
 
 /** The built-in scenarios. The lab opens on the first. */
-export const presets: readonly Preset<typeof params>[] = [
+export const presets = definePresets<typeof params>([
   {
     key: 'slowdown',
     title: 'Slow service',
     watch: 'Watch the bulkhead fill during a slowdown.',
     description: 'Slow requests stay in flight longer, so more new requests are rejected.',
-    params: {},
-    seed: 1,
     fault: ['slow'],
     acts: [{ at: 2000, do: 'slow' }],
     pauseAt: { part: 'machine.fills', times: 15 },
@@ -26,9 +24,7 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Play',
     description: 'A fast service that stays well below its concurrency limit.',
     params: { serviceTime: 80, limit: 8 },
-    seed: 1,
-    acts: [],
     fault: ['burst'],
     shows: { by: 5000, parts: {} },
   },
-]
+])

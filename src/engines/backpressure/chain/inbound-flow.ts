@@ -117,7 +117,6 @@ const edges = {
 /** Receiving side: slow workers fill the application buffer, and backpressure reaches the peer through TCP. */
 export const inboundFlow = defineFlow({
   title: 'Receiving side: backpressure from the application through TCP to the peer',
-  direction: 'LR',
   subject: 'Item',
   rows: { tall: ['. client', 'lost os', '. tcp', 'answers application workers'], narrow: [] },
   groups: { answers: { label: 'Responses' } },

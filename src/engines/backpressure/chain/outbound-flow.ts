@@ -109,7 +109,6 @@ export const outboundFlow = defineFlow({
     tall: ['application . . tcp . . os', '.', '.', 'client . . . . . network'],
     folded: ['application tcp os', 'client . network'],
   },
-  direction: 'LR',
   subject: 'Item',
   groups: { answers: { label: 'Responses' } },
   nodes: {

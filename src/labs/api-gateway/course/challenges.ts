@@ -91,7 +91,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'cost', atMost: 1.35 }],
         misses: [
           {
-            when: [],
             text: 'Retries hide three faulty backends, but they multiply the load when all backends are faulty.',
           },
         ],

@@ -60,7 +60,6 @@ export const lesson: Lesson<typeof params> = {
               { value: 'p99', below: 400 },
             ],
             text: 'No request failed. The backends still keep up with an extra {noisyRate}.',
-            example: {},
           },
           {
             when: [{ value: 'hurt', atMost: 100 }],
@@ -116,7 +115,6 @@ export const lesson: Lesson<typeof params> = {
             text:
               '{hurt} legitimate requests failed. A limit of {userRate} still lets the noisy ' +
               'user overload the backends.',
-            example: {},
           },
           {
             when: [{ value: 'p99', atLeast: 400 }],
@@ -284,7 +282,6 @@ export const lesson: Lesson<typeof params> = {
           {
             when: [{ value: 'crashed', above: 2 }],
             text: 'With {tries} attempts, the poison request crashed {crashed} backends.',
-            example: {},
           },
           {
             when: [{ value: 'tries', equals: 1 }],

@@ -18,7 +18,6 @@ const over = {
 
 const gates = defineFlow({
   title: 'Filters',
-  direction: 'LR',
   subject: 'Request',
   nodes: {
     request: { label: 'Request', description: 'A request reaches the gateway.', shape: 'start' },
@@ -150,7 +149,6 @@ const crash = {
 
 const tries = defineFlow({
   title: 'Attempts',
-  direction: 'LR',
   subject: 'Request',
   nodes: {
     pick: {

@@ -1,8 +1,8 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges, each scored across several seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'day',
     title: 'A day at the lowest cost',
@@ -19,8 +19,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       startInstances: 3,
       latencyGoal: 500,
     },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 21_600_000,
     goals: [
       { probe: 'fastShare', atLeast: 0.99 },
@@ -70,8 +68,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       maxInstances: 20,
       latencyGoal: 500,
     },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 1_800_000,
     goals: [
       { probe: 'flaps', atMost: 0 },
@@ -112,7 +108,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'desired', atMost: 4 }],
         misses: [
           {
-            when: [],
             text: 'The autoscaler ignores the noise, but also a real fall in load: {desired} instances do the work of one.',
           },
         ],
@@ -125,7 +120,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'desired', atLeast: 8 }],
         misses: [
           {
-            when: [],
             text: 'The autoscaler ignores the noise, but follows a real rise in load too slowly, so requests fail.',
           },
         ],
@@ -153,8 +147,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       patience: 10_000,
       queueRoom: 5000,
     },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 900_000,
     goals: [
       { probe: 'servedShare', atLeast: 0.9 },
@@ -187,11 +179,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'servedShare', atLeast: 0.8 }],
         misses: [
           {
-            when: [],
             text: 'These settings fit one size of spike. A higher one needs 16 instances, which did not arrive in time.',
           },
         ],
       },
     ],
   },
-]
+])

@@ -11,7 +11,6 @@ export const further: FurtherDesignChecks = {
       goals: [{ probe: 'instanceHours', atMost: 1 }],
       misses: [
         {
-          when: [],
           text:
             'Three instances can serve the doubled load, but your design ran more than six on average. Let the load ' +
             'decide how many to add.',
@@ -23,7 +22,7 @@ export const further: FurtherDesignChecks = {
       acts: [],
       until: 600_000,
       goals: [{ probe: 'flaps', atMost: 0 }],
-      misses: [{ when: [], text: 'The load never changed, but your design both added and removed instances.' }],
+      misses: [{ text: 'The load never changed, but your design both added and removed instances.' }],
     },
     scalesAgain,
   ],

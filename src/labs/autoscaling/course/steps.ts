@@ -218,7 +218,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'cooldownUp', equals: 0 }],
             text: 'Without a cooldown, the autoscaler acts at every evaluation. It took {actions} actions.',
-            example: {},
           },
           {
             when: [{ value: 'actions', above: 1 }],
@@ -296,7 +295,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'instanceHours', above: 0.7 }],
             text: 'Requests are fast, but the spare instances bring the cost to {instanceHours} instance-hours.',
-            example: {},
           },
         ],
       },

@@ -90,7 +90,6 @@ for (const branch of Object.keys(branches) as PolicyBranch[]) {
 /** One evaluation, short enough to stand below the picture. Only the selected policy's branch is drawn and recorded. */
 export const policyFlow = defineFlow({
   title: 'Scaling policy',
-  direction: 'LR',
   subject: 'Evaluation',
   isControlLoop: true,
   nodes,

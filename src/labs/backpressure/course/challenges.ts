@@ -1,7 +1,7 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params/index.ts'
 
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'burst',
     title: 'Absorb a burst of 300 at 95% load',
@@ -10,7 +10,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'consumer utilization at 85% or more over 30 s.',
     fixed: { offered: 95, capacity: 200, bounded: true, consumers: 1, serviceTime: 10, disobedient: 0 },
     acts: [{ at: 5000, do: 'burst', with: { items: 300 } }],
-    seeds: [1, 2, 3, 4, 5],
     until: 30_000,
     goals: [
       { probe: 'lost', atMost: 0 },
@@ -48,8 +47,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'With the **producer strategy** AIMD (additive increase, multiplicative decrease), a producer raises its ' +
       'rate in equal steps, and multiplies it by the **decrease factor** at each signal.',
     fixed: { offered: 400, rateSpread: 4, producers: 4, consumers: 1, serviceTime: 10, feedbackDelay: 200 },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 60_000,
     goals: [
       { probe: 'fairness', atLeast: 0.98 },
@@ -89,8 +86,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'latency within 200 ms and consumer utilization at 93% or more.',
     background: 'A queue that has reached its **capacity** can drop items, which is called load shedding.',
     fixed: { offered: 120, reaction: 'ignore', consumers: 1, serviceTime: 10, serviceDistribution: 'exponential' },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 40_000,
     goals: [
       { probe: 'p99', atMost: 200 },
@@ -116,4 +111,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Under lasting overload a queue stays nearly full, so its capacity sets the latency. Eight items bridge ' +
       'the gaps between arrivals, and the excess is shed.',
   },
-]
+])

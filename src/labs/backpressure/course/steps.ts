@@ -331,7 +331,6 @@ export const lesson: Lesson<P> = {
             text:
               'Nothing was lost, but the producers keep waiting for credit. The consumer is busy only ' +
               '{utilisation} of the time.',
-            example: {},
           },
         ],
       },

@@ -232,7 +232,6 @@ export const tasks: readonly CourseTask<P>[] = [
         seeds: [0, 1],
         misses: [
           {
-            when: [],
             text:
               'Green ended at a size of {signalDepth}, during a burst that the queue has room for, so the producers ' +
               'were held back needlessly.',
@@ -320,7 +319,7 @@ export const tasks: readonly CourseTask<P>[] = [
               'and the queue is full before that. Items lost: {lost}.',
             showAt: { probe: 'lost', atLeast: 1 },
           },
-          { when: [], text: 'Only {served} items were served, so the network was often idle.' },
+          { text: 'Only {served} items were served, so the network was often idle.' },
         ],
       }),
       requirement('fresh', 'Keep the queue’s p99 latency below 2 s', {
@@ -328,7 +327,6 @@ export const tasks: readonly CourseTask<P>[] = [
         claims: [{ value: 'p99', below: 2000 }],
         misses: [
           {
-            when: [],
             text:
               'The p99 latency reached {p99}, and must stay below 2 s. The queue fills to its high watermark of ' +
               '{high} before it signals, and drains at only 40 items per second.',

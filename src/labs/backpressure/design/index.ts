@@ -1,3 +1,4 @@
+import { gauge } from '../../../contract/declare.ts'
 import type { DesignTask } from '../../../contract/design/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
@@ -132,13 +133,7 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
   unchecked: ['marks'],
   probes: {
     signals: createDesignCounterProbe('signals', 'Signal changes'),
-    heldBack: {
-      label: 'Backpressure signal on',
-      unit: '',
-      kind: 'level',
-      covers: 'now',
-      read: (world) => Number(currentSignal(world) !== 'green'),
-    },
+    heldBack: gauge('Backpressure signal on', '', (world) => Number(currentSignal(world) !== 'green')),
     signalDepth: {
       ...createDesignCounterProbe('signalDepth', 'Depth at which green last ended before a loss'),
       kind: 'level',

@@ -6,7 +6,6 @@ import { limitEdges, limitNodes } from './limit-branches.ts'
 export const creditFlow = defineFlow({
   title: 'Credit and concurrency limits',
   rows: { folded: ['finished timeout lower', 'keep use tolerance', '. raise scale'] },
-  direction: 'LR',
   subject: 'Item',
   nodes: {
     check: { label: 'Credit left?', description: 'A producer needs one credit for each item.', shape: 'question' },

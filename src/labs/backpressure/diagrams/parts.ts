@@ -28,7 +28,6 @@ const pressureFlow = defineFlow({
     tall: ['unheard done consumer', ...loopRows, '. red . outside', '. lost', ...producerColumn],
     narrow: ['done consumer', 'unheard', ...loopRows, 'red . outside', '. lost', ...producerColumn],
   },
-  direction: 'LR',
   subject: 'Item',
   outcomes: ['done', 'lost'],
   groups: { producers: { label: 'Producers' } },

@@ -1,10 +1,8 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params/index.ts'
 import { createOutageActions, hedgingParams, retryStormParams } from '../presets.ts'
 
-const seeds = [1, 2, 3, 4, 5]
-
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'serve',
     title: 'Keep goodput under overload',
@@ -12,8 +10,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Five requests arrive per second, and C can serve 2.5. Average at least 2.25 successful requests per ' +
       'second over two minutes.',
     fixed: { arrivalRate: 5, serviceTime: 4000, workers: 10, callTimeout: 5000, patience: 10_000, depth: 3 },
-    acts: [],
-    seeds,
     until: 120_000,
     goals: [{ probe: 'goodRate', atLeast: 2.25 }],
     controls: ['begins', 'cancels', 'passesDeadline', 'queueRoom'],
@@ -48,7 +44,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'traffic, and others hold tokens that failures spend and successes refill.',
     fixed: { ...retryStormParams, retryAttempts: 2, arrivalRate: 225, errorShare: 0.03, rules: 'own' },
     acts: createOutageActions(20_000, 25_000),
-    seeds,
     until: 60_000,
     goals: [
       { probe: 'failedBefore', atMost: 0.005 },
@@ -83,8 +78,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'A caller that has no response after the **hedging delay** sends a duplicate, and uses whichever response ' +
       'comes first.',
     fixed: { ...hedgingParams },
-    acts: [],
-    seeds,
     until: 30_000,
     goals: [
       { probe: 'slowOrFailed', atMost: 0.01 },
@@ -113,4 +106,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'After 150 ms, few calls but the slow ones are still running, so few are duplicated. Cancelling the ' +
       'slower attempt frees its worker.',
   },
-]
+])

@@ -129,7 +129,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'failed', equals: 0 }],
             text: 'No request timed out. At {arrivalRate}, a worker is always free soon enough.',
-            example: {},
           },
           {
             when: [{ value: 'forNobody', below: 0.9 }],
@@ -278,7 +277,6 @@ export const lesson: Lesson<P> = {
             text:
               'Only {answered} succeeded. C rejected {refused} calls, but those that it accepts still wait too long ' +
               'in a queue of {queueRoom}.',
-            example: {},
           },
           {
             when: [{ value: 'answered', below: 45 }],
@@ -326,7 +324,6 @@ export const lesson: Lesson<P> = {
             text:
               'C wastes {forNobody} of its work. Its workers start every call, even those ' +
               'that were abandoned long ago.',
-            example: {},
           },
           {
             when: [{ value: 'forNobody', atLeast: 0.3 }],

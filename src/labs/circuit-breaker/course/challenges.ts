@@ -1,5 +1,5 @@
-import type { Challenge } from '../../../contract/challenge.ts'
 import type { FurtherCheck } from '../../../contract/check.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges, each evaluated over several seeds. */
@@ -10,7 +10,7 @@ const otherOutages: readonly FurtherCheck[] = [
     acts: [{ at: 5000, set: { serverErrors: 1 } }],
     until: 10_000,
     goals: [{ probe: 'opens', atLeast: 1 }],
-    misses: [{ when: [], text: 'The breaker handles this incident, but it stayed closed while every call got a 5xx.' }],
+    misses: [{ text: 'The breaker handles this incident, but it stayed closed while every call got a 5xx.' }],
   },
   {
     title: 'It opens within 5 s if every connection fails',
@@ -18,13 +18,11 @@ const otherOutages: readonly FurtherCheck[] = [
     acts: [{ at: 5000, do: 'kill' }],
     until: 10_000,
     goals: [{ probe: 'opens', atLeast: 1 }],
-    misses: [
-      { when: [], text: 'The breaker handles this incident, but it stayed closed while every connection failed.' },
-    ],
+    misses: [{ text: 'The breaker handles this incident, but it stayed closed while every connection failed.' }],
   },
 ]
 
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'outage',
     title: 'Survive a 30 s outage',
@@ -36,7 +34,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 10_000, do: 'kill' },
       { at: 40_000, set: { backend: 'up' } },
     ],
-    seeds: [1, 2, 3, 4, 5],
     until: 80_000,
     goals: [
       { probe: 'wastedShare', atMost: 0.02 },
@@ -84,7 +81,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 40_000, do: 'kill' },
       { at: 46_000, set: { backend: 'up' } },
     ],
-    seeds: [1, 2, 3, 4, 5],
     until: 60_000,
     goals: [
       { probe: 'falseOpens', atMost: 0 },
@@ -126,7 +122,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 10_000, do: 'kill' },
       { at: 100_000, set: { backend: 'up' } },
     ],
-    seeds: [1, 2, 3, 4, 5],
     until: 140_000,
     goals: [
       { probe: 'reopens', atMost: 7 },
@@ -167,11 +162,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'timeToRecover', atMost: 8000 }],
         misses: [
           {
-            when: [],
             text: 'Few probes fail, but the breaker now stays open long after a brief outage. Start with a short wait.',
           },
         ],
       },
     ],
   },
-]
+])

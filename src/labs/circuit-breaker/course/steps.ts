@@ -191,7 +191,6 @@ export const lesson: Lesson<P> = {
             text:
               'Still {waiting} calls queued. The breaker opened only at {last.machine.opens}, when the retries had ' +
               'already built up a backlog.',
-            example: {},
           },
           {
             when: [{ value: 'waiting', atLeast: 20 }],
@@ -357,7 +356,6 @@ export const lesson: Lesson<P> = {
             text:
               'The breaker had {falseOpens} false trips. Ordinary errors of a healthy backend reach a threshold of ' +
               '{failuresToOpen}.',
-            example: {},
           },
           {
             when: [{ value: 'timeToRecover', above: 3000 }],

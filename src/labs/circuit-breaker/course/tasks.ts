@@ -193,7 +193,6 @@ export const tasks: readonly CourseTask<P>[] = [
         ],
         misses: [
           {
-            when: [],
             text:
               'Threads overwrote each other’s updates {lostUpdates} times. Without a lock, two threads can read the ' +
               'same state, and the later write erases the earlier one.',
@@ -207,7 +206,6 @@ export const tasks: readonly CourseTask<P>[] = [
         claims: [{ value: 'answered', atLeast: 2200 }],
         misses: [
           {
-            when: [],
             text:
               'Only {answered} calls succeeded. The lock admits one thread at a time for {sectionTime} each, so calls ' +
               'queue for it, however many threads there are. A full queue rejects calls even while the breaker is Closed.',

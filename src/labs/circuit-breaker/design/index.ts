@@ -1,4 +1,4 @@
-import { lines, series } from '../../../contract/declare.ts'
+import { gauge, lines, runStatistic, series } from '../../../contract/declare.ts'
 import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { DesignTask } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
@@ -212,34 +212,25 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
   },
   unchecked: ['openRefuses', 'permits', 'policy', 'counters'],
   probes: {
-    recentFailures: {
-      label: RECENT_FAILURES,
-      unit: 'calls',
-      kind: 'level',
-      covers: 'now',
-      read: ({ designSlot, history }) =>
-        designSlot?.code ? NaN : countRecentResults({ ...history, from: 0 }, { windowCalls: RESULTS }, false)!.bad,
-    },
-    needlessShare: {
-      label: 'Calls rejected while the backend was up',
-      unit: 'share',
-      kind: 'level',
-      covers: 'run',
-      read: (world) => getDesignCounter(world, 'needless') / Math.max(1, world.requests.served.offered),
-    },
+    recentFailures: gauge(RECENT_FAILURES, 'calls', ({ designSlot, history }) =>
+      designSlot?.code ? NaN : countRecentResults({ ...history, from: 0 }, { windowCalls: RESULTS }, false)!.bad,
+    ),
+    needlessShare: runStatistic(
+      'Calls rejected while the backend was up',
+      'share',
+      (world) => getDesignCounter(world, 'needless') / Math.max(1, world.requests.served.offered),
+    ),
     undecided: createDesignCounterProbe('undecided', 'Calls that reached no decision'),
     rejections: createDesignCounterProbe('rejections', 'Calls rejected by the design'),
     resumedCalls: createDesignCounterProbe('resumedCalls', 'Calls allowed since the first rejection'),
     earlyCloses: createDesignCounterProbe('earlyCloses', 'Closes while the backend was down'),
     ignoredFailures: createDesignCounterProbe('ignoredFailures', 'Failed probes that changed no state'),
     ignoredSuccesses: createDesignCounterProbe('ignoredSuccesses', 'Successful probes that changed no state'),
-    assignedVariables: {
-      label: 'Variables that are not zero',
-      unit: '',
-      kind: 'level',
-      covers: 'now',
-      read: ({ designSlot: running }) => running?.instances[0]?.variables.filter((value) => value !== 0).length ?? 0,
-    },
+    assignedVariables: gauge(
+      'Variables that are not zero',
+      '',
+      ({ designSlot: running }) => running?.instances[0]?.variables.filter((value) => value !== 0).length ?? 0,
+    ),
   },
   causes: {
     wasted: {

@@ -25,7 +25,6 @@ export const threadFlow = defineFlow({
       'state failures lastFailure',
     ],
   },
-  direction: 'LR',
   subject: 'Call',
   // A thread that loses an update or takes a permit twice also leaves the section, so those ends have no share.
   outcomes: ['release', 'turnedAway'],

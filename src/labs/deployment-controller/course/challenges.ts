@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import { defaults } from '../../../contract/param.ts'
 import { endpointParams, environmentParams } from '../params/environment.ts'
 import type { params } from '../params/index.ts'
@@ -6,7 +6,7 @@ import { releaseAction } from '../presets.ts'
 
 const environment = defaults({ ...environmentParams, ...endpointParams })
 
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'three-kinds',
     title: 'Three kinds of release',
@@ -72,7 +72,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'limits those that are missing.',
     fixed: { ...environment, strategy: 'rolling', arrivalRate: 185 },
     acts: [releaseAction, { at: 30_000, do: 'kill', with: { pods: 2 } }],
-    seeds: [1, 2, 3, 4, 5],
     until: 130_000,
     goals: [
       { probe: 'refused', atMost: 700 },
@@ -102,4 +101,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'No old pod stops before its replacement is ready, and three extra pods cover the two that crash. The ' +
       'cost is spare room in the cluster.',
   },
-]
+])

@@ -8,7 +8,6 @@ const sharedOutage: FurtherCheck = {
   goals: [{ probe: 'right', atLeast: 1 }],
   misses: [
     {
-      when: [],
       text:
         'A dependency made both versions fail equally often, and the good release was not promoted. Judge the ' +
         'difference between the versions.',
@@ -25,7 +24,6 @@ export const further: FurtherDesignChecks = {
       goals: [{ probe: 'right', atLeast: 1 }],
       misses: [
         {
-          when: [],
           text: 'Even a good release fails a request now and then, and this one was not promoted. Tolerate a few errors.',
         },
       ],
@@ -37,7 +35,6 @@ export const further: FurtherDesignChecks = {
       goals: [{ probe: 'right', atLeast: 1 }],
       misses: [
         {
-          when: [],
           text: 'The design catches a badly broken release, but did not roll back one that fails every eighth request.',
         },
       ],

@@ -73,7 +73,6 @@ export const lesson: Lesson<P> = {
             text:
               '{refused} requests were rejected. The controller stopped {unavailable} of the pods before their ' +
               'replacements were ready.',
-            example: {},
           },
           {
             when: [{ value: 'mostPods', above: 13 }],
@@ -290,7 +289,6 @@ export const lesson: Lesson<P> = {
             text:
               'A false alarm: the healthy version exceeded {limit} in {badChecks} checks by ' +
               'chance, and was rolled back.',
-            example: {},
           },
           {
             when: [{ value: 'against.rolledBack', equals: 0 }],
@@ -357,7 +355,6 @@ export const lesson: Lesson<P> = {
             text:
               'Version 2 was promoted after {untilDone}, before the leak appeared. {hurt} ' +
               'users have been affected.',
-            example: {},
           },
           {
             when: [{ value: 'promoted', equals: 1 }],

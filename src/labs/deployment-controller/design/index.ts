@@ -38,7 +38,6 @@ const correctVerdict: Pick<DesignTask, 'goals' | 'goalTitles' | 'misses'> = {
       text: `A bad release was still running after 5 min: your design had not decided “roll back”. ${RATES}`,
     },
     {
-      when: [],
       text:
         'A good release had not been promoted after 5 min. ' +
         'Each step waits out its pause, unless your design decides “widen”.',

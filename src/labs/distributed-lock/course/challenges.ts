@@ -1,8 +1,8 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges. Each is evaluated over several random seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'pauses',
     title: 'Prevent stale writes',
@@ -19,8 +19,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       thinkTime: 900,
       workTime: 400,
     },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 180_000,
     goals: [
       { probe: 'conflictsSoFar', atMost: 0 },
@@ -61,7 +59,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'conflictsSoFar', atMost: 0 }],
         misses: [
           {
-            when: [],
             text:
               'These settings survive the pauses, but a write that was delayed in the network arrived after its lock had ' +
               'passed on. No TTL or check in the client can stop it: only the storage can.',
@@ -76,7 +73,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'orphanTime', atMost: 10_000 }],
         misses: [
           {
-            when: [],
             text: 'No stale write was accepted, but a crashed client now blocks all others until its TTL of {ttl} runs out.',
           },
         ],
@@ -89,7 +85,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'falseExpiryShare', atMost: 0.05 }],
         misses: [
           {
-            when: [],
             text: 'No stale write was accepted, but with a TTL of {ttl}, even healthy clients lose their locks while they work.',
           },
         ],
@@ -121,7 +116,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 180_000, do: 'crash' },
       { at: 240_000, do: 'crash' },
     ],
-    seeds: [1, 2, 3, 4, 5],
     until: 300_000,
     goals: [
       { probe: 'falseExpiryShare', atMost: 0.001 },
@@ -160,7 +154,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'rightWrites', atLeast: 5 }],
         misses: [
           {
-            when: [],
             text:
               'Short jobs lose no lock, but clients do not keep their leases to the end of a long one, ' +
               'so its work is wasted.',
@@ -186,7 +179,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       acquireTimeout: 5000,
     },
     acts: [{ at: 20_000, do: 'everybody' }],
-    seeds: [1, 2, 3, 4, 5],
     until: 60_000,
     goals: [
       { probe: 'requestsEach', atMost: 3 },
@@ -214,11 +206,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'conflictsSoFar', atMost: 0 }],
         misses: [
           {
-            when: [],
             text: 'Clients get the lock quickly only because the previous holder loses it before its write has arrived.',
           },
         ],
       },
     ],
   },
-]
+])

@@ -6,7 +6,7 @@ const survivesPauses: FurtherCheck = {
   acts: [3000, 10_000, 17_000].map((at) => ({ at, do: 'pause' })),
   until: 25_000,
   goals: [{ probe: 'ownConflicts', atMost: 0 }],
-  misses: [{ when: [], text: 'The client resumed after its lock had expired, and its write was accepted.' }],
+  misses: [{ text: 'The client resumed after its lock had expired, and its write was accepted.' }],
 }
 
 export const further: FurtherDesignChecks = {
@@ -19,7 +19,6 @@ export const further: FurtherDesignChecks = {
       goals: [{ probe: 'ownWrites', atLeast: 3 }],
       misses: [
         {
-          when: [],
           text:
             'Heartbeats kept the lease valid through a long job, but the client abandoned its write. What counts is ' +
             'the time that the lease has left, not how long it has been held.',

@@ -83,7 +83,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'count.client.crashes', equals: 0 }],
             text: 'No client has crashed, so every holder releases the lock.',
-            example: {},
           },
           {
             when: [{ value: 'last.life.acquires', atLeast: 4000 }],
@@ -192,7 +191,6 @@ export const lesson: Lesson<P> = {
             text:
               'The pause is longer than the {ttl} TTL, so the lease expired at {last.life.expires} and ' +
               'another client took over.',
-            example: {},
           },
           {
             when: [{ value: 'count.life.expires', above: 0 }],
@@ -331,7 +329,6 @@ export const lesson: Lesson<P> = {
             text:
               'The stale write arrived before the new holder’s first write, so the storage had not seen ' +
               'a higher token yet.',
-            example: {},
           },
         ],
       },

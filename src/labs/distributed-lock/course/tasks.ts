@@ -45,7 +45,7 @@ const noStaleWrite = (key: string, title: string, fault: Omit<PlannedAct, 'at'>,
         showAt: { part: 'storage.conflicts' },
       },
       { when: [staleWrite], text, showAt: { part: 'storage.conflicts' } },
-      { when: [], text: 'The clients made only {rightWrites} valid writes.' },
+      { text: 'The clients made only {rightWrites} valid writes.' },
     ],
   })
 
@@ -80,7 +80,6 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'gaveUp', atLeast: 1 },
           },
           {
-            when: [],
             text:
               'Acquisitions that timed out: {gaveUp}. Denied clients form no queue, so one can lose several times in ' +
               'a row and wait longer than the acquire timeout of {acquireTimeout}.',
@@ -93,7 +92,6 @@ export const tasks: readonly CourseTask<P>[] = [
         claims: [{ value: 'requestsEach', atMost: 6 }],
         misses: [
           {
-            when: [],
             text:
               'Each acquisition took {requestsEach} requests. Denied clients ask again long before the holder can ' +
               'have finished, which only loads the lock service.',
@@ -106,7 +104,6 @@ export const tasks: readonly CourseTask<P>[] = [
         claims: [{ value: 'rightWrites', atLeast: 80 }],
         misses: [
           {
-            when: [],
             text:
               'The clients made only {rightWrites} writes. The lock is often free while every waiting client is ' +
               'still backing off.',
@@ -224,7 +221,6 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { part: 'storage.rejects' },
           },
           {
-            when: [],
             text:
               'The data is safe, but the work is wasted. The TTL of {ttl} runs out during each job, so the pre-write ' +
               'check makes the client abandon its write.',
@@ -239,7 +235,6 @@ export const tasks: readonly CourseTask<P>[] = [
         claims: [{ value: 'orphanTime', atMost: 3000 }],
         misses: [
           {
-            when: [],
             text:
               'The crashed holder blocked every client for {orphanTime}, ' +
               'because only the TTL of {ttl} frees its lock.',

@@ -5,7 +5,6 @@ const compared = ['write', 'client', 'token', 'highest'] as const
 /** The flowchart of the fencing check and the write's actual effect on the data. */
 export const storageFlow = defineFlow({
   title: 'Fencing a write',
-  direction: 'LR',
   subject: 'Write',
   groups: { truth: { label: 'Actual outcome' } },
   nodes: {

@@ -1,11 +1,9 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import { isThrottled, type params } from '../params.ts'
 import { pauseAction } from '../presets.ts'
 
-const seeds = [1, 2, 3, 4, 5]
-
 /** Tuning challenges, each scored across several seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'second-try',
     title: 'Retry without a storm',
@@ -14,7 +12,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Achieve a success rate of at least 98% between 60 s and 120 s.',
     fixed: { errors: 0.05, arrivalRate: 200, timeout: 1000, waiting: 'fixed' },
     acts: [pauseAction(3000, 10_000)],
-    seeds,
     until: 120_000,
     goals: [{ probe: 'lately', atLeast: 0.98 }],
     controls: ['late', 'tries', 'tryAfter', 'budget'],
@@ -52,7 +49,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'lately', atLeast: 0.98 }],
         misses: [
           {
-            when: [],
             text:
               'These settings survive a short pause, but after a longer one, the retries keep the service overloaded. ' +
               'A delay only postpones retries. Something must limit their number.',
@@ -71,8 +67,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       '**Capacity feedback** changes the capacity as the queue grows. The **feedback gain** is the size of that ' +
       'change per second of queued work.',
     fixed: { arrivalRate: 360, late: 'none', actsAfter: 5000, timeout: 1000, room: 5000 },
-    acts: [],
-    seeds,
     until: 240_000,
     goals: [
       { probe: 'lately', atLeast: 0.9 },
@@ -99,4 +93,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Adding capacity as the queue grows is a balancing loop. A moderate gain shortens the queue enough, ' +
       'without overreacting to a reading that is 5 s old.',
   },
-]
+])

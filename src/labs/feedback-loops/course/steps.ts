@@ -149,7 +149,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'repeated', equals: 0 }],
             text: 'Nothing timed out, so nobody retried. At {arrivalRate}, the loop needs a trigger.',
-            example: {},
           },
           {
             when: [
@@ -227,7 +226,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'budget', atLeast: 0.5 }],
             text: 'Still {work} of work queued. A budget of {budget} lets retries use all of the spare 100 requests/s.',
-            example: {},
           },
           {
             when: [{ value: 'budget', below: 0.5 }],

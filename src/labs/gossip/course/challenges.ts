@@ -1,7 +1,7 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params/index.ts'
 
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'cheap',
     title: 'Inform 99.9% with at most 8 messages per node',
@@ -12,8 +12,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'A node stops after about as many messages as **k**, the repeats before stopping. With **duplicate detection**, ' +
       'peers reply and only duplicates count. Blind senders count every message.',
     fixed: { nodes: 1000, watch: 'off', rumorEvery: 0, loss: 0.05, latency: 40, latencyDistribution: 'constant' },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 20_000,
     goals: [
       { probe: 'informed', atLeast: 0.999 },
@@ -77,7 +75,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 240_000, do: 'crash', with: { node: 11 } },
       { at: 420_000, do: 'crash', with: { node: 20 } },
     ],
-    seeds: [1, 2, 3, 4, 5],
     until: 600_000,
     goals: [
       { probe: 'allKnew', atMost: 5000 },
@@ -104,4 +101,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'The suspicion timeout is a multiple of the probe interval, so frequent probes shorten both stages. More ' +
       'indirect probes keep packet loss from raising suspicions.',
   },
-]
+])

@@ -10,7 +10,6 @@ const detectsAlone = (seconds: number): FurtherCheck => ({
   goals: [{ probe: 'trustedDead', atMost: seconds * 1000 }],
   misses: [
     {
-      when: [],
       text:
         'The other nodes have left, and node 1 stayed marked alive after its crash. The detector must act on its own ' +
         'failed probes too.',
@@ -25,7 +24,6 @@ const readmits: FurtherCheck = {
   goals: [{ probe: 'doubtedAlive', atMost: 12_000 }],
   misses: [
     {
-      when: [],
       text: 'Node 1 restarted and announced that it is alive, but your detector did not mark it alive in time.',
     },
   ],
@@ -36,7 +34,7 @@ const declaresDead: FurtherCheck = {
   acts: [crash],
   until: 55_000,
   goals: [{ probe: 'unburied', atMost: 30_000 }],
-  misses: [{ when: [], text: 'Node 1 crashed, but 30 s later your detector had not declared it dead.' }],
+  misses: [{ text: 'Node 1 crashed, but 30 s later your detector had not declared it dead.' }],
 }
 
 const staysDoubted: FurtherCheck = {

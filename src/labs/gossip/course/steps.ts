@@ -221,7 +221,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'antiEntropy', equals: 0 }],
             text: 'Anti-entropy is off, so nothing reaches the {missed} nodes that the rumor missed.',
-            example: {},
           },
           {
             when: [{ value: 'missed', above: 0 }],
@@ -295,7 +294,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'indirectProbes', equals: 0 }],
             text: 'Each probe has only one path, so one lost message makes it fail. False positives: {falseDeaths}.',
-            example: {},
           },
           {
             when: [{ value: 'falseDeaths', above: 0 }],

@@ -29,7 +29,6 @@ const reachesAll: Check<P> = {
         'factor in each round.',
     },
     {
-      when: [],
       text:
         'After {round} rounds, the update has yet to reach {missed} of the {nodes} nodes. Peers are chosen at ' +
         'random, so near the end most messages go to nodes that already have it.',
@@ -58,7 +57,6 @@ export const tasks: readonly CourseTask<P>[] = [
         claims: [{ value: 'messagesPerNode', atMost: 16 }],
         misses: [
           {
-            when: [],
             text:
               'The nodes sent {messagesPerNode} messages each, requests included. They keep contacting peers after ' +
               'everyone is informed, so each extra peer per round mostly adds messages that carry nothing new.',

@@ -4,7 +4,6 @@ import { defineFlow } from '../../../machine/flow.ts'
 /** How a node merges a peer's membership entries into its own. The model records only merges that change an entry. */
 export const mergeFlow = defineFlow({
   title: 'Membership merge',
-  direction: 'LR',
   wideWrap: 24,
   rows: { tall: ['local . remote', '. compare', '. merged'], narrow: [] },
   subject: 'Merge',

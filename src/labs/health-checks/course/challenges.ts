@@ -1,7 +1,7 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params/index.ts'
 
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'detect',
     title: 'Remove hung pods within 10 s with no false positives',
@@ -14,7 +14,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 140_000, do: 'hang', with: { replica: 2 } },
       { at: 220_000, do: 'hang', with: { replica: 6 } },
     ],
-    seeds: [1, 2, 3, 4, 5],
     until: 300_000,
     goals: [
       { probe: 'detection', atMost: 10_000 },
@@ -52,7 +51,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'orders', atLeast: 3 }],
         misses: [
           {
-            when: [],
             text: 'Hung pods are removed in time, but a pod that crashed a minute ago still gets no traffic.',
           },
         ],
@@ -74,7 +72,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 80_000, do: 'heal' },
       { at: 110_000, do: 'hang', with: { replica: 4 } },
     ],
-    seeds: [1, 2, 3, 4, 5],
     until: 160_000,
     goals: [
       { probe: 'needlessShare', atMost: 0.01 },
@@ -124,7 +121,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'falseRemovals', atMost: 0 }],
         misses: [
           {
-            when: [],
             text: 'The hung pod is removed in time, but now one lost probe removes a healthy pod too.',
           },
         ],
@@ -145,7 +141,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 20_000, do: 'gray', with: { replica: 1 } },
       { at: 50_000, do: 'gray', with: { replica: 4 } },
     ],
-    seeds: [1, 2, 3, 4, 5],
     until: 180_000,
     goals: [{ probe: 'needlessShare', atMost: 0.02 }],
     controls: ['outliers', 'outlierErrors', 'outlierShare', 'outlierEjection'],
@@ -174,7 +169,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'ejections', atMost: 0 }],
         misses: [
           {
-            when: [],
             text:
               'Faulty pods are ejected, but so are healthy ones: an occasional timeout reached the threshold of ' +
               '{outlierErrors}.',
@@ -191,7 +185,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'orders', atLeast: 3 }],
         misses: [
           {
-            when: [],
             text: 'The pod recovered two minutes ago and still gets no traffic. Its first ejection lasts {outlierEjection}.',
           },
         ],
@@ -204,11 +197,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'restarts', atLeast: 1 }],
         misses: [
           {
-            when: [],
             text: 'A process hung and was not restarted. Ejection only diverts its traffic, so it needs a liveness probe too.',
           },
         ],
       },
     ],
   },
-]
+])

@@ -11,7 +11,6 @@ export const further: FurtherDesignChecks = {
       goals: [{ probe: 'needlessShare', atMost: 0.05 }],
       misses: [
         {
-          when: [],
           text: 'The pods were healthy and only their probes timed out, but your design emptied the rotation.',
         },
       ],

@@ -83,7 +83,7 @@ export const lesson: Lesson<P> = {
               'while it was starting.',
             example: { faults: ['crash'] },
           },
-          { when: [{ value: 'failed', equals: 0 }], text: 'Every pod is healthy, so no request fails.', example: {} },
+          { when: [{ value: 'failed', equals: 0 }], text: 'Every pod is healthy, so no request fails.' },
         ],
       },
       result:
@@ -230,7 +230,6 @@ export const lesson: Lesson<P> = {
             text:
               'Detection took {detection} with a {readyPeriod} period and a threshold of {readyFall}. Meanwhile, ' +
               '{failed} requests failed.',
-            example: {},
           },
         ],
       },
@@ -319,7 +318,6 @@ export const lesson: Lesson<P> = {
             text:
               'Liveness checks the database, so Kubernetes killed {falseRestarts} healthy pods, and {needless} ' +
               'requests failed avoidably.',
-            example: {},
           },
           {
             when: [{ value: 'available', equals: 0 }],

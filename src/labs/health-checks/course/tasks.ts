@@ -38,7 +38,6 @@ const survives = (dependency: Dependency): Requirement<P> =>
         showAt: { probe: 'removals', atLeast: 1 },
       },
       {
-        when: [],
         text: `The ${dependency} check is critical, so the pods report Unhealthy although they still serve every request.`,
         showAt: { probe: 'failing', atLeast: 1 },
       },
@@ -59,7 +58,6 @@ const failsFast = (dependency: Dependency, name: string): Requirement<P> =>
         showAt: { probe: 'restarts', atLeast: 1 },
       },
       {
-        when: [],
         text:
           `Readiness still responds with 200 without the ${name}. By {pause.time}, pods had accepted {dependencyErrors} ` +
           'requests that could only fail. Readiness fails only if it reads a failing critical check.',

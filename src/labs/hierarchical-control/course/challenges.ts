@@ -1,12 +1,11 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { BudgetParams, params } from '../params.ts'
 import { initialHotspotMove } from '../presets.ts'
 
-const seeds = [1, 2, 3, 4, 5]
 const load: Partial<BudgetParams> = { way: 'handed', budget: 400, rate: 80, crowd: 4, moveEvery: 10_000 }
 
 /** Tuning challenges, each scored across several seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'few-words',
     title: 'Minimize control traffic',
@@ -21,7 +20,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 80_000, do: 'cutAll' },
       { at: 100_000, do: 'heal' },
     ],
-    seeds,
     until: 120_000,
     goals: [
       { probe: 'served', atLeast: 0.88 },
@@ -59,7 +57,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
     background: 'A cell requests its measured rate plus a percentage of **headroom**.',
     fixed: { ...load, hears: 'used', reportEvery: 1000 },
     acts: [initialHotspotMove],
-    seeds,
     until: 120_000,
     goals: [{ probe: 'served', atLeast: 0.89 }],
     controls: ['extra'],
@@ -81,4 +78,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'A little headroom lets a busy cell’s quota grow with each report, and leaves little unused at the quiet ' +
       'cells.',
   },
-]
+])

@@ -174,7 +174,6 @@ export const lesson: Lesson<P> = {
             text:
               'Throughput is only {served}. After each move, the old hotspot holds unused quota until it reports ' +
               'again, up to {reportEvery} later.',
-            example: {},
           },
         ],
       },
@@ -244,7 +243,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'over', above: 0 }],
             text: 'Cell 1 uses quota that the parent has also given to others, so {over} requests exceeded the budget.',
-            example: {},
           },
           {
             when: [{ value: 'limit1', equals: 0 }],

@@ -118,7 +118,6 @@ const report = defineFlow({
     narrow: ['. cell lost', 'all free part'],
     folded: ['. cell lost', '. free', 'all . part'],
   },
-  direction: 'LR',
   subject: 'Report',
   nodes: {
     cell: {
@@ -182,7 +181,6 @@ const report = defineFlow({
 /** Flowchart of one admission decision. All three strategies run, and the selected one is drawn. */
 const call = defineFlow({
   title: 'Admission of one request',
-  direction: 'LR',
   subject: 'Request',
   outcomes: ['admitted', 'refused'],
   nodes: {

@@ -1,11 +1,9 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params.ts'
 import { utilizationSteps } from '../presets.ts'
 
-const seeds = [1, 2, 3, 4, 5]
-
 /** Tuning challenges, each scored across several seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'border',
     title: 'Stable but responsive',
@@ -39,7 +37,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       0.78,
       0.75,
     ),
-    seeds,
     until: 240_000,
     goals: [
       { probe: 'changes', atMost: 16 },
@@ -74,7 +71,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'in four minutes, with an accumulated error of at most 260 points × seconds.',
     fixed: { noise: 0.08, keeps: 0, level: 0.76, threshold: 0.8 },
     acts: utilizationSteps(28_000, 0.84, 0.76, 0.84, 0.76, 0.84, 0.76, 0.84, 0.76),
-    seeds,
     until: 240_000,
     goals: [
       { probe: 'changes', atMost: 14 },
@@ -101,4 +97,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Averaging makes the noise smaller than the change. A narrow hysteresis then ignores most of what ' +
       'remains, and still lets the change through.',
   },
-]
+])

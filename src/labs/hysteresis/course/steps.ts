@@ -52,7 +52,6 @@ export const lesson: Lesson<typeof params> = {
             text:
               'The switch changed {changes} times. At {level}, the noise lifts too few ' +
               'readings above the threshold.',
-            example: {},
           },
           {
             when: [{ value: 'level', atLeast: 'threshold' }],
@@ -161,7 +160,6 @@ export const lesson: Lesson<typeof params> = {
           {
             when: [{ value: 'changes', equals: 0 }],
             text: 'The switch **missed the overload** for {wrong}: no reading reached the upper threshold.',
-            example: {},
           },
           {
             when: [{ value: 'changes', above: 1 }],

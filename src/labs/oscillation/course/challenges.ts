@@ -1,12 +1,10 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params.ts'
-
-const seeds = [1, 2, 3, 4, 5]
 
 const ERROR_DEFINITION = 'Each missing or idle instance adds 1 to that error per second.'
 
 /** Tuning challenges, each scored across several seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'quick',
     title: 'Fast and stable',
@@ -18,7 +16,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 5000, set: { load: 1300 } },
       { at: 45_000, set: { load: 1000 } },
     ],
-    seeds,
     until: 90_000,
     goals: [
       { probe: 'off', atMost: 340 },
@@ -71,7 +68,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 55_000, set: { load: 1180 } },
       { at: 95_000, set: { load: 1000 } },
     ],
-    seeds,
     until: 140_000,
     goals: [
       { probe: 'turns', atMost: 3 },
@@ -96,4 +92,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'The dead band covers the steps that the controller takes before it sees their effect, so it never has to ' +
       'undo them. The cost is a small lasting error.',
   },
-]
+])

@@ -100,7 +100,6 @@ export const lesson: Lesson<typeof params> = {
             text:
               'The controller sees each correction before it makes the next, so the count ' +
               'settles without overshoot.',
-            example: {},
           },
           {
             when: [{ value: 'swing', atMost: 50 }],
@@ -257,7 +256,6 @@ export const lesson: Lesson<typeof params> = {
             text:
               '**Overshoot**: up to {beyond} instances were [idle](idle). The integral term grew too large before ' +
               'the count reached its target.',
-            example: {},
           },
           {
             when: [{ value: 'lostRequests', atLeast: 1800 }],

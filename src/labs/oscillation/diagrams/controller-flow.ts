@@ -15,7 +15,6 @@ export const controllerFlow = defineFlow({
       '. . . . . . many',
     ],
   },
-  direction: 'LR',
   wideWrap: 18,
   subject: 'Evaluation',
   isControlLoop: true,

@@ -1,11 +1,9 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params.ts'
 import { addWorkerAt, noWorkerFailures, removeWorkerAt, stopControllerAt } from '../presets.ts'
 
-const seeds = [1, 2, 3, 4, 5]
-
 /** Tuning challenges. Each is evaluated over several random seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'words',
     title: 'Stay in sync with few messages',
@@ -14,7 +12,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'at most 2.5% of agents out of sync on average, using at most 40 messages per second.',
     fixed: { agents: 500, lifetime: 100_000, loss: 0.05, changes: 0 },
     acts: [addWorkerAt(5000), addWorkerAt(20_000), removeWorkerAt(35_000), addWorkerAt(50_000)],
-    seeds,
     until: 60_000,
     goals: [
       { probe: 'wrongShare', atMost: 0.025 },
@@ -58,7 +55,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
     background: 'A disconnected agent tries again after 0.5 s plus a random delay of up to the **reconnect jitter**.',
     fixed: { ...noWorkerFailures, agents: 1000, way: 'watch', loss: 0, changes: 0, latency: 50 },
     acts: [stopControllerAt(5000), addWorkerAt(7000)],
-    seeds,
     until: 25_000,
     goals: [
       { probe: 'peak', atMost: 250 },
@@ -83,4 +79,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Jitter spreads the reconnects enough for the controller’s limit. More of it would keep the last agents ' +
       'out of date for too long.',
   },
-]
+])

@@ -61,7 +61,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'wrong', equals: 0 }],
             text: 'No command was lost, so every agent is in sync.',
-            example: {},
           },
           {
             when: [{ value: 'wrong', below: 10 }],
@@ -238,7 +237,6 @@ export const lesson: Lesson<P> = {
             text:
               '{wrong} agents are missing a worker. The stream reports only changes to the desired state, so ' +
               'nothing triggers a repair.',
-            example: {},
           },
           {
             when: [{ value: 'wrongShare', above: 0.01 }],

@@ -8,7 +8,6 @@ import { acknowledgedPushFlow, pushFlow } from './push.ts'
 /** The flowchart of an agent's reconciliation loop. */
 const reconcile = defineFlow({
   title: 'Reconcile',
-  direction: 'LR',
   subject: 'Agent',
   nodes: {
     event: {

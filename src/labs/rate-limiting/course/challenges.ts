@@ -1,8 +1,8 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges, each evaluated over several seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'noisy',
     title: 'Contain a noisy neighbour',
@@ -24,8 +24,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       gaps: 'poisson',
       inequality: 0,
     },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 60_000,
     goals: [
       { probe: 'othersRefused', atMost: 0.001 },
@@ -62,7 +60,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'othersRefused', atMost: 0.01 }],
         misses: [
           {
-            when: [],
             text:
               'Short floods are contained, but in a long one, user 1 takes so much of the global limit that other users are' +
               ' rejected.',
@@ -148,8 +145,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       cost: 1,
       server: 'up',
     },
-    acts: [],
-    seeds: [1, 2, 3, 4, 5],
     until: 60_000,
     goals: [
       { probe: 'sharedMost', atMost: 202 },
@@ -180,4 +175,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'An atomic update leaves no gap in which two gateways see the same free capacity. With the server’s ' +
       'clock, no gateway expires entries early.',
   },
-]
+])

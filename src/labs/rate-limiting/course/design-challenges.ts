@@ -12,7 +12,6 @@ export const further: FurtherDesignChecks = {
       goals: [{ probe: 'admitted', atLeast: 115, atMost: 152 }],
       misses: [
         {
-          when: [],
           text: 'The bursts are handled, but a user who never pauses got {admitted} requests through instead of two per second.',
         },
       ],
@@ -24,7 +23,6 @@ export const further: FurtherDesignChecks = {
       goals: [{ probe: 'refused', atMost: 0 }],
       misses: [
         {
-          when: [],
           text: 'This user stayed within the limit but was rejected. Quota must return gradually, also while it is in use.',
         },
       ],

@@ -91,7 +91,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'overload', equals: 0 }],
             text: 'The backend received {most} calls and can handle {backendLimit}, so it copes.',
-            example: {},
           },
           {
             when: [{ value: 'most', below: 'backendLimit', factor: 2 }],

@@ -213,7 +213,6 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { part: 'gates.allows', times: 1261 },
           },
           {
-            when: [],
             text:
               'Only {count.gates.allows} calls were allowed in 20 s, ' +
               'so the limits leave part of the backend’s capacity unused.',
@@ -234,7 +233,6 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'droppedOthers', atLeast: 1 },
           },
           {
-            when: [],
             text:
               '{droppedOthers} calls from other users were rejected. The per-IP limit must leave room for one user ' +
               'at the per-user limit and for the others who share that address.',
@@ -248,7 +246,6 @@ export const tasks: readonly CourseTask<P>[] = [
         claims: [{ value: 'count.gates.allows', atMost: 420 }],
         misses: [
           {
-            when: [],
             text:
               'All users here share one address, which got {count.gates.allows} calls in 20 s. Each has its own quota, ' +
               'so only the per-IP limit can hold them to 20 per second, and yours is {addressRate}.',
@@ -262,7 +259,6 @@ export const tasks: readonly CourseTask<P>[] = [
         claims: [{ value: 'droppedFirst', equals: 0 }],
         misses: [
           {
-            when: [],
             text: 'The limits rejected {droppedFirst} calls of this user, whose rate is legitimate.',
             showAt: { probe: 'droppedFirst', atLeast: 1 },
           },

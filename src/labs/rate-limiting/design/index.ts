@@ -1,4 +1,4 @@
-import { lines, metric, referenceLine, series } from '../../../contract/declare.ts'
+import { gauge, lines, metric, referenceLine, series } from '../../../contract/declare.ts'
 import { type DesignTask, designOf } from '../../../contract/design/design-slot.ts'
 import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
@@ -206,11 +206,10 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
     admitted: measured('admitted', 'Allowed'),
     refused: measured('refused', 'Rejected'),
     most: measured('peak', 'Peak calls in any window'),
-    designTokens: { label: 'Tokens in your design', unit: 'tokens', kind: 'level', covers: 'now', read: readTokens },
-    kept: {
-      ...probes.kept,
-      read: (world) => (world.designSlot?.code ? NaN : designDriver.getDesign(world).variables.length),
-    },
+    designTokens: gauge('Tokens in your design', 'tokens', readTokens),
+    kept: gauge(probes.kept.label, probes.kept.unit, (world) =>
+      world.designSlot?.code ? NaN : designDriver.getDesign(world).variables.length,
+    ),
   },
   changes: {
     play: { ...play, timeline: { signal: [tokensChart.key], response: [], result: ['outcomes', 'users'] } },

@@ -135,7 +135,6 @@ export const algorithmFlow = defineFlow({
   rows: {
     folded: ['request rejected', ...Object.keys(branches).flatMap((key) => [`${key} ${key}Check`, `. ${key}Allow`])],
   },
-  direction: 'LR',
   subject: 'Request',
   nodes,
   edges,

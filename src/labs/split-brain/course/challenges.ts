@@ -1,7 +1,7 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import { defaults } from '../../../contract/param.ts'
 import { type ClusterParams, params } from '../params.ts'
-import { partitionBetween, repeatActs, seeds } from '../presets.ts'
+import { partitionBetween, repeatActs } from '../presets.ts'
 
 const pairs = ['AB', 'CD', 'AE', 'BC', 'DE']
 /** Locks the default load and network settings, so that a challenge cannot be solved by easing them. */
@@ -11,7 +11,7 @@ const fixedEnvironment: Partial<ClusterParams> = defaults(
 const { nodes: _, ...fixedWithoutSize } = fixedEnvironment
 
 /** Tuning challenges. Each is evaluated over several random seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'copies',
     title: 'Stay safe with a write quorum of 2',
@@ -24,7 +24,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       ...repeatActs(10, 6500, (at, turn) => partitionBetween(at, at + 4000, pairs[turn % 5])),
       { at: 26_500, do: 'crash', with: { node: 2 } },
     ].sort((a, b) => a.at - b.at),
-    seeds,
     until: 66_000,
     goals: [
       { probe: 'lost', atMost: 0 },
@@ -64,7 +63,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at: 0, do: 'clock', with: { rate: 0.5 } },
       ...repeatActs(8, 7100, (at) => partitionBetween(at, at + 3000)),
     ],
-    seeds,
     until: 60_000,
     goals: [
       { probe: 'stale', atMost: 0 },
@@ -102,7 +100,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'stale', atMost: 0 }],
         misses: [
           {
-            when: [],
             text:
               'Elections usually come late, but this one came right after the election timeout. On A’s slow clock, a ' +
               'lease of {leaseShare} of that timeout had not expired, ' +
@@ -134,7 +131,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { at, do: 'crash' },
       { at: at + 6000, do: 'restart' },
     ]),
-    seeds,
     until: 56_000,
     goals: [
       { probe: 'leaderless', atMost: 6500 },
@@ -177,11 +173,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
         goals: [{ probe: 'lost', atMost: 0 }],
         misses: [
           {
-            when: [],
             text: 'Leaders are replaced quickly, but a partitioned leader committed writes that its successor does not have.',
           },
         ],
       },
     ],
   },
-]
+])

@@ -107,7 +107,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'term', equals: 1 }],
             text: 'A is the only leader. Every follower receives its heartbeats, so none starts an election.',
-            example: {},
           },
           {
             when: [{ value: 'leaders', equals: 1 }],
@@ -334,7 +333,6 @@ export const lesson: Lesson<P> = {
             text:
               '{lost} committed writes were lost. {copiesNeeded} + {votesNeeded} does not exceed five, so C, D and E ' +
               'elected a leader that lacked the writes on A and B.',
-            example: {},
           },
           {
             when: [{ value: 'leaders', equals: 0 }],

@@ -237,7 +237,6 @@ export const lesson: Lesson<P> = {
             text:
               'Still {waiting} readers waiting. They must wait {lockTtl} for the lock, and then ' +
               '{recomputeTime} for the new query.',
-            example: {},
           },
         ],
       },
@@ -373,7 +372,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'duplicates', above: 'servers' }],
             text: 'There were {duplicates} duplicate queries. Nothing tells a reader that a query is already running.',
-            example: {},
           },
           {
             when: [{ value: 'duplicates', atLeast: 1 }],

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params.ts'
 
 const traffic = {
@@ -13,7 +13,7 @@ const traffic = {
 const baseParams = { ...traffic, lineRate: 10, roundTrip: 20, modem: false, lostOnWay: 0, halfSpeed: false }
 const seeds = [11, 12, 13]
 
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'full-line',
     title: 'High utilization, low delay',
@@ -70,7 +70,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       '**Classification** sorts packets into classes, which deficit round robin (DRR) serves in equal shares. A ' +
       '**child scheduler** orders the packets within each class.',
     fixed: { ...baseParams, uploadsB: 1 },
-    acts: [],
     seeds,
     until: 15_000,
     goals: [
@@ -143,4 +142,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'The ceiling limits what any traffic marked as voice can take. Fair queueing within that class makes the ' +
       'camera wait behind its own packets.',
   },
-]
+])

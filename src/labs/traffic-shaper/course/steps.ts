@@ -233,7 +233,6 @@ export const lesson: Lesson<typeof params> = {
             text:
               'Voice waits {callP99}. At {shapedTo} of the link rate, the modem still ' +
               'receives more than it can send.',
-            example: {},
           },
           {
             when: [{ value: 'served', atMost: 8.5 }],
@@ -307,7 +306,6 @@ export const lesson: Lesson<typeof params> = {
             text:
               'Voice waits {callP99}. The shaper counts {overhead} extra bytes per packet, fewer than the modem ' +
               'adds, so the modem’s queue grows.',
-            example: {},
           },
           {
             when: [{ value: 'used', atMost: 0.93 }],

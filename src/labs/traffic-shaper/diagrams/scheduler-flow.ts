@@ -80,7 +80,6 @@ for (const [key, { check, queue, wait }] of Object.entries(branches)) {
 export const schedulerFlow = defineFlow({
   title: 'Scheduler',
   rows: { folded: ['arrival drop', 'priority priorityCheck', 'line priorityWait'] },
-  direction: 'LR',
   wideWrap: 18,
   subject: 'Packet',
   outcomes: ['line', 'drop'],

@@ -1,11 +1,9 @@
-import type { Challenge } from '../../../contract/challenge.ts'
+import { defineChallenges } from '../../../contract/declare.ts'
 import type { params } from '../params.ts'
 import { partitionBetween, priceParams } from '../presets.ts'
 
-const seeds = [1, 2, 3, 4, 5]
-
 /** Tuning challenges. Each is evaluated over several random seeds. */
-export const challenges: readonly Challenge<typeof params>[] = [
+export const challenges = defineChallenges<typeof params>([
   {
     key: 'share',
     title: 'Allocate quotas to match demand',
@@ -15,7 +13,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
     background: '**Initial quotas** decides how the tickets are divided before the sale.',
     fixed: { shared: 'tickets', way: 'rights', stock: 300, rate: 36, busier: 6, shops: 5, apart: 2 },
     acts: partitionBetween(5000, 13_000),
-    seeds,
     until: 20_000,
     goals: [
       { probe: 'bad', atMost: 0 },
@@ -47,8 +44,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'A write waits for a **write quorum (W)** of replicas. A read waits for a **read quorum (R)**, and ' +
       'returns the latest version among them.',
     fixed: { ...priceParams, latency: 10, writeTime: 100, rate: 20, jitter: 0 },
-    acts: [],
-    seeds,
     until: 60_000,
     goals: [
       { probe: 'bad', atMost: 0 },
@@ -72,4 +67,4 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'R + W exceeds the three replicas, so every read meets the latest write. Neither has to wait for the ' +
       'slowest replica.',
   },
-]
+])

@@ -158,7 +158,6 @@ export const lesson: Lesson<P> = {
             text:
               'The shops sold {sold} of {stock} tickets. Gossip spread the last sales before ' +
               'many more buyers arrived.',
-            example: {},
           },
           {
             when: [{ value: 'bad', below: 30 }],
@@ -270,7 +269,6 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'asksBelow', equals: 0 }],
             text: '{refused} buyers were rejected. The busy shops ran out while the quiet ones still had quota.',
-            example: {},
           },
           {
             when: [{ value: 'asksBelow', above: 0 }],

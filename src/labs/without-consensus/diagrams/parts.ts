@@ -7,7 +7,6 @@ import { replicationFlow } from './replica.ts'
 /** The flowchart of how each strategy handles a request. */
 const buyer = defineFlow({
   title: 'One request under each strategy',
-  direction: 'LR',
   subject: 'Buyer',
   nodes: {
     shop: { label: 'Shop', description: 'The shop receives a purchase, like, update or read.', shape: 'start' },

@@ -8,7 +8,6 @@ export const replicationFlow = defineFlow({
     narrow: ['check local peer', 'soldOut oversold unheard'],
     folded: ['check . soldOut', 'local . peer', 'oversold . unheard'],
   },
-  direction: 'LR',
   subject: 'Shop',
   outcomes: [],
   nodes: {

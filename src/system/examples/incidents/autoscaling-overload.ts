@@ -70,7 +70,6 @@ export const autoscalingOverload: Incident = {
         goals: [{ probe: 'database.requests', atMost: 20_000 }],
         misses: [
           {
-            when: [],
             text:
               'The system recovers, but its retries send more than five queries per request to a ' +
               'database that is overloaded.',

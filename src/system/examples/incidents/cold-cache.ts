@@ -65,7 +65,6 @@ export const coldCache: Incident = {
         goals: [{ probe: 'successRate', atLeast: 0.995 }],
         misses: [
           {
-            when: [],
             text: 'The cache refills, but the database now rejects ordinary misses that it has the capacity to serve.',
           },
         ],

@@ -14,7 +14,6 @@ export const givesUp = (caller: string, clientTimeout: Millis, ...others: readon
   goals: [{ probe: `${caller}.calls.database.timeouts`, atLeast: 1 }],
   misses: [
     {
-      when: [],
       text:
         `These settings survive the incident, but when the database hangs, ${caller} keeps waiting for queries whose ` +
         'clients have given up. Its timeout must be shorter than theirs.',
