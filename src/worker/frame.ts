@@ -76,9 +76,7 @@ export function buildFrame(
     counts: tally.counts.slice(),
     lastTime: tally.lastTime.slice(),
     lastEvent: tally.lastEvent.slice(),
-    numbers: tally.numbers.slice(),
     highlight: highlightOf(running, isShown),
-    latest: latest(running),
     sources: recorder.sources(tally),
     traffic: recorder.traffic.read(speed),
     speed,
@@ -131,20 +129,6 @@ function viewOf({ lab, run }: ActiveRun, key: string): Pick<Frame, 'view'> {
   }
   if (!view) return {}
   return { view: { key, data: view.read(world, params as never, now) } }
-}
-
-/** Returns the main state machine's latest top-level transition, or −1 if there has been none. */
-function latest({ recorder, run }: ActiveRun): number {
-  const { lastEvent } = run.simulation.tally
-  let part = -1
-  let event = 0
-  recorder.outer.forEach((target, candidate) => {
-    const taken = lastEvent[candidate] ?? 0
-    if (target === undefined || taken <= event) return
-    part = candidate
-    event = taken
-  })
-  return part
 }
 
 function detailOf(

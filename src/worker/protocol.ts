@@ -292,11 +292,7 @@ export interface Frame {
   readonly counts: Float64Array
   readonly lastTime: Float64Array
   readonly lastEvent: Float64Array
-  /** The values recorded when each transition last fired, four per transition. */
-  readonly numbers: Float64Array
   readonly highlight: Readonly<Record<string, Highlight>>
-  /** The part index of the main diagram's latest top-level transition, or −1 if there has been none. */
-  readonly latest: number
   /** By part index, the top-level state that a transition with several sources last left, where that is recorded. */
   readonly sources: Readonly<Record<number, string | undefined>>
   /** By part index, what each flowchart edge has carried in the last seconds of playback at `speed`. */

@@ -48,7 +48,7 @@ export class Recorder implements Observer<unknown> {
   readonly #getActs: () => readonly PlannedAct[]
   readonly #texts: readonly PartText[]
   /** The top-level target state of each transition of the main machine, by part index. */
-  readonly outer: readonly (string | undefined)[]
+  readonly #outer: readonly (string | undefined)[]
   /** The top-level target state of each transition of the per-node machine, by part index. */
   readonly #nodeTargets: readonly (string | undefined)[]
   readonly #flows: readonly (string | undefined)[]
@@ -94,7 +94,7 @@ export class Recorder implements Observer<unknown> {
     this.#getActs = getActs
     this.#simulation = simulation
     this.#texts = lab.partRegistry.texts
-    this.outer = outerTargets(lab, lab.main)
+    this.#outer = outerTargets(lab, lab.main)
     this.#nodeTargets = outerTargets(lab, lab.perNode?.machine)
     this.#nodeSpans = (lab.perNode?.states(simulation.world) ?? []).map((state) => [
       { from: 0, event: 0, state: topLevelState(state) },
@@ -108,7 +108,7 @@ export class Recorder implements Observer<unknown> {
     )
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.#withSeveralSources = this.#texts.flatMap((text, part) =>
-      (this.outer[part] ?? this.#nodeTargets[part]) && 'from' in text && Array.isArray(text.from) ? [part] : [],
+      (this.#outer[part] ?? this.#nodeTargets[part]) && 'from' in text && Array.isArray(text.from) ? [part] : [],
     )
     this.traffic = new TrafficLog(lab, simulation)
     this.history = new SampleHistory(lab)
@@ -122,7 +122,7 @@ export class Recorder implements Observer<unknown> {
     if (main?.kind !== 'machine') return
     // A model can leave its initial state while it starts, before any observer is attached.
     const { counts } = simulation.tally
-    const entered = this.outer.filter((state, part) => state !== undefined && counts[part]! > 0)
+    const entered = this.#outer.filter((state, part) => state !== undefined && counts[part]! > 0)
     const state = (entered.length === 1 ? entered[0] : undefined) ?? topLevelState(main.initial)
     this.#spans.push({ from: 0, event: 0, state })
   }
@@ -146,7 +146,7 @@ export class Recorder implements Observer<unknown> {
     const { now: time, params } = this.#simulation
     if (!isUnlogged(this.#lab, part, params))
       this.#addLine({ time, event, part, numbers: [a, b, c, d], params: params as object })
-    const state = this.outer[part]
+    const state = this.#outer[part]
     if (state !== undefined) this.#enter(this.#spans, state)
   }
 

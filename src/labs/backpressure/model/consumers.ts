@@ -154,7 +154,7 @@ export function startTransmission(world: PressureWorld, ctx: PressureContext): v
 
 /** Removes the transmitted item and resumes blocked writers. */
 export function handleTransmitted(world: PressureWorld, ctx: PressureContext): void {
-  if (leaveBuffers(world, ctx) >= 0) world.totals.carried += 1
+  leaveBuffers(world, ctx)
   while (world.blockedWrites.length > 0 && bufferedCount(world.chain, 'application') < ctx.params.bufferSize) {
     writeOutbound(world, ctx, world.blockedWrites.shift()!)
   }

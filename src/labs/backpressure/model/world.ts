@@ -39,7 +39,6 @@ export interface Totals {
   tooMany: number
   overloaded: number
   osDropped: number
-  carried: number
   /** Total latency of the served items. */
   latency: Millis
   /** Total consumer busy time up to `workedAt`. */
@@ -138,7 +137,6 @@ const totals = (): Totals => ({
   tooMany: 0,
   overloaded: 0,
   osDropped: 0,
-  carried: 0,
   latency: 0,
   worked: 0,
   workedAt: 0,

@@ -27,8 +27,6 @@ export interface LockTotals {
   /** Pauses of a holder that had already sent its last write. */
   pausesAfterWrite: number
   crashes: number
-  /** Locks freed by a client that did not hold them. */
-  releasedByNonOwner: number
 }
 
 /** An independent record of actual lock ownership, used to check the engines. */
@@ -110,7 +108,6 @@ export const createTotals = (): LockTotals => ({
   pauses: 0,
   pausesAfterWrite: 0,
   crashes: 0,
-  releasedByNonOwner: 0,
 })
 
 export const createGroundTruth = (servers: number, resources: number, params: LockParams): GroundTruth => ({

@@ -69,7 +69,6 @@ export function recordLockTransitions(
       recordLockLoss(obstacles, ctx.now, ctx.number)
     }
     if (edge === 'releases' || edge === 'snatches') totals.released += 1
-    if (edge === 'snatches') totals.releasedByNonOwner += 1
     const isDrawn = lock === 1 && !isDesignedLock(world)
     if (isDrawn) recordStep(trail, i, life[edge], ctx)
     if (world.tracked.id === a) trackLock(world, edge, isDrawn, ctx)

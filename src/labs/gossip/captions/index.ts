@@ -42,7 +42,7 @@ type Progress = Numbers<'rumorNumber' | 'informedNodes' | 'up'> &
   Readonly<{ phase: 'spreading' | 'complete' | 'stopped'; obstacle: keyof typeof obstacles }>
 
 type Round = Numbers<'source' | 'roundNumber' | 'callers' | 'fanout' | 'rounds'> &
-  Readonly<{ isPush: boolean; isWasteful: boolean }>
+  Readonly<{ isPush: boolean }>
 
 const nodes = (count: number): string => formatCount(count, 'nodes')
 const describeShare = ({ informedNodes, up }: Progress): string =>
@@ -155,7 +155,6 @@ function describeCluster(run: GossipRunState): ClusterCondition {
     fanout: values.forwards ? values.fanout : replicas.nodes.used - 1,
     rounds: world.rounds,
     isPush: values.way === 'push' || !values.forwards,
-    isWasteful: phase === 'complete' ? rumor.infective > 0 : round.known > round.news,
   }
   return spreading(
     { ...progress, ...figures },

@@ -90,7 +90,6 @@ export function handleCheckDue(world: HealthWorld, event: CheckDue, ctx: HealthC
   scheduleTick(world, ctx, host, source)
   if (run === 0) return
   trackInFlight(world, sourceIndex(host, source), 1)
-  world.totals.checkRuns += 1
   // If probes run the checks themselves, background runs only feed the dashboard and add no load.
   executeCheck(world, ctx, host, source, params.checkMode === 'background' ? params.checkCost : 0)
   // A hung process finishes no check, whatever the dependency responds.

@@ -60,7 +60,6 @@ export function createWorld(ctx: HealthContext): HealthWorld {
     audit: {
       wrongResponses: 0,
       livenessViolations: 0,
-      livenessResponses: 0,
       runsInFlight: new Int32Array(hosts * CHECK_AND_PROBE_COUNT),
       maxRunsInFlight: 0,
       overdue: 0,
@@ -168,5 +167,4 @@ const totals = (): HealthWorld['totals'] => ({
   removals: 0,
   falseRemovals: 0,
   panics: 0,
-  checkRuns: 0,
 })

@@ -83,7 +83,6 @@ function audit(
   const { checks } = replica
   const { endpoint } = response
   if (endpoint === 'live' && rules.endpoints.live === 'own') {
-    account.livenessResponses += 1
     const own = (checks[0] as Check).verdict === 'fail' ? 503 : 200
     if (response.http !== own) account.livenessViolations += 1
   }

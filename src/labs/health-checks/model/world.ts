@@ -114,7 +114,6 @@ export interface HealthTotals {
   removals: number
   falseRemovals: number
   panics: number
-  checkRuns: number
 }
 
 /** Counters maintained independently of the engines and checked by the invariants. */
@@ -123,8 +122,6 @@ export interface InvariantCounters {
   wrongResponses: number
   /** Process-only liveness responses that disagree with the process check. */
   livenessViolations: number
-  /** Number of process-only liveness responses verified. */
-  livenessResponses: number
   /** Number of executions in progress for each check or probe, indexed by `sourceIndex`. */
   readonly runsInFlight: Int32Array
   maxRunsInFlight: number
