@@ -12,5 +12,5 @@ test.each(published)('$title: the formula gives the published $printed within ro
 })
 
 test('a missing parameter is named in the error', () => {
-  expect(() => breakerTheory[0]?.expected({ p: 0.5 })).toThrow('Missing theory parameter k')
+  expect(() => breakerTheory[0]?.expected({ p: 0.5 })).toThrow('The formula needs k')
 })

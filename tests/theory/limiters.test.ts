@@ -33,7 +33,7 @@ test('the rejection rate tends to 0 without load and to 1 − 1/ρ under heavy o
 })
 
 test('the error for a missing parameter names it', () => {
-  expect(() => limiterTheory[0]?.expected({ N: 5 })).toThrow('Missing theory parameter rho')
+  expect(() => limiterTheory[0]?.expected({ N: 5 })).toThrow('The formula needs rho')
 })
 
 /** On how many of `times` two limiters disagree. */

@@ -1,8 +1,6 @@
-const CORNERS = ['bottom right', 'bottom left', 'top right', 'top left'] as const
+import { overlapArea } from './count-badges.ts'
 
-const overlap = (a: DOMRect, b: DOMRect): number =>
-  Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
-  Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top))
+const CORNERS = ['bottom right', 'bottom left', 'top right', 'top left'] as const
 
 /** Moves a toolbar to the corner of its diagram where it covers the least of the nodes and labels. */
 export function moveToFreeCorner(toolbar: HTMLElement, diagram: HTMLElement): void {
@@ -10,7 +8,7 @@ export function moveToFreeCorner(toolbar: HTMLElement, diagram: HTMLElement): vo
   const covered = CORNERS.map((corner) => {
     toolbar.dataset['corner'] = corner
     const own = toolbar.getBoundingClientRect()
-    return boxes.reduce((sum, box) => sum + overlap(own, box), 0)
+    return boxes.reduce((sum, box) => sum + overlapArea(own, box), 0)
   })
   toolbar.dataset['corner'] = CORNERS[covered.indexOf(Math.min(...covered))]
   toolbar.toggleAttribute('data-covers', !covered.includes(0))

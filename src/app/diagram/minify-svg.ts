@@ -9,34 +9,6 @@ const UNUSED_ATTRIBUTES: Readonly<Record<string, readonly string[]>> = {
   'rect.background': ['x', 'y'],
 }
 
-const ALLOWED_ATTRIBUTES = new Set([
-  'viewBox',
-  'xmlns',
-  'class',
-  'transform',
-  'd',
-  'points',
-  'x',
-  'y',
-  'x1',
-  'y1',
-  'x2',
-  'y2',
-  'cx',
-  'cy',
-  'r',
-  'rx',
-  'dy',
-  'ry',
-  'width',
-  'height',
-  'text-anchor',
-  'data-et',
-  'data-id',
-  'data-drawn',
-  'data-value-at',
-])
-
 /** Attributes whose numbers can be rounded. */
 const lengths = new Set([
   'viewBox',
@@ -55,6 +27,19 @@ const lengths = new Set([
   'ry',
   'width',
   'height',
+])
+
+const ALLOWED_ATTRIBUTES = new Set([
+  ...lengths,
+  'xmlns',
+  'class',
+  'd',
+  'dy',
+  'text-anchor',
+  'data-et',
+  'data-id',
+  'data-drawn',
+  'data-value-at',
 ])
 
 /** Classes that `parts.ts` and the style sheet depend on. */

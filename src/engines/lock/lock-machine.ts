@@ -2,6 +2,36 @@ import { defineMachine } from '../../machine/machine.ts'
 
 const heartbeatNumbers = ['client', 'lock', 'token', 'left:ms'] as const
 
+// A heartbeat is checked in the same way in Acquired and in Extended.
+const heartbeat = {
+  label: 'heartbeat',
+  description: 'A heartbeat arrives, and the service compares its token with the current one.',
+  numbers: heartbeatNumbers,
+  rule: 'heartbeat with token {token}, {left} before the deadline',
+  reason: 'A heartbeat with token {token} arrived {left} before the deadline.',
+  quiet: true,
+} as const
+
+const validToken = {
+  label: 'valid token',
+  description: 'The token is current. The deadline does not change.',
+  numbers: heartbeatNumbers,
+  rule: 'token {token} is current and expires in {left}',
+  reason: 'Token {token} is the current one, and has {left} left.',
+  tone: 'fine',
+  quiet: true,
+} as const
+
+const staleToken = {
+  label: 'stale token',
+  description: 'The heartbeat comes from a former holder and is rejected. The current holder is unaffected.',
+  numbers: ['client', 'lock', 'token', 'valid'],
+  rule: 'token {token} ≠ current token {valid}',
+  reason: 'Client {client} sent token {token}, but the current token is {valid}.',
+  message: 'Client {client} tried to extend lock {lock} with token {token}, but the current token was {valid}',
+  tone: 'refused',
+} as const
+
 /**
  * The life cycle of a lock in the lock service. Released and Expired lead to Available within one operation, except
  * that a service with periodic sweeps leaves the lock in Expired until the next sweep.
@@ -70,38 +100,9 @@ export const lockMachine = defineMachine({
       message: 'Client {client} acquired lock {lock} with token {token} for {ttl}',
       tone: 'fine',
     },
-    checks: {
-      from: 'acquired.active',
-      to: 'acquired.checking',
-      label: 'heartbeat',
-      description: 'A heartbeat arrives, and the service compares its token with the current one.',
-      numbers: heartbeatNumbers,
-      rule: 'heartbeat with token {token}, {left} before the deadline',
-      reason: 'A heartbeat with token {token} arrived {left} before the deadline.',
-      quiet: true,
-    },
-    valid: {
-      from: 'acquired.checking',
-      to: 'acquired.active',
-      label: 'valid token',
-      description: 'The token is current. The deadline does not change.',
-      numbers: heartbeatNumbers,
-      rule: 'token {token} is current and expires in {left}',
-      reason: 'Token {token} is the current one, and has {left} left.',
-      tone: 'fine',
-      quiet: true,
-    },
-    refuses: {
-      from: 'acquired.checking',
-      to: 'acquired.active',
-      label: 'stale token',
-      description: 'The heartbeat comes from a former holder and is rejected. The current holder is unaffected.',
-      numbers: ['client', 'lock', 'token', 'valid'],
-      rule: 'token {token} ≠ current token {valid}',
-      reason: 'Client {client} sent token {token}, but the current token is {valid}.',
-      message: 'Client {client} tried to extend lock {lock} with token {token}, but the current token was {valid}',
-      tone: 'refused',
-    },
+    checks: { from: 'acquired.active', to: 'acquired.checking', ...heartbeat },
+    valid: { from: 'acquired.checking', to: 'acquired.active', ...validToken },
+    refuses: { from: 'acquired.checking', to: 'acquired.active', ...staleToken },
     extends: {
       from: 'acquired.checking',
       to: 'extended',
@@ -113,38 +114,9 @@ export const lockMachine = defineMachine({
       message: 'Client {client} extended lock {lock} by {ttl}',
       tone: 'fine',
     },
-    checksAgain: {
-      from: 'extended.active',
-      to: 'extended.checking',
-      label: 'heartbeat',
-      description: 'A heartbeat arrives, and the service compares its token with the current one.',
-      numbers: heartbeatNumbers,
-      rule: 'heartbeat with token {token}, {left} before the deadline',
-      reason: 'A heartbeat with token {token} arrived {left} before the deadline.',
-      quiet: true,
-    },
-    stillValid: {
-      from: 'extended.checking',
-      to: 'extended.active',
-      label: 'valid token',
-      description: 'The token is current. The deadline does not change.',
-      numbers: heartbeatNumbers,
-      rule: 'token {token} is current and expires in {left}',
-      reason: 'Token {token} is the current one, and has {left} left.',
-      tone: 'fine',
-      quiet: true,
-    },
-    refusesAgain: {
-      from: 'extended.checking',
-      to: 'extended.active',
-      label: 'stale token',
-      description: 'The heartbeat comes from a former holder and is rejected. The current holder is unaffected.',
-      numbers: ['client', 'lock', 'token', 'valid'],
-      rule: 'token {token} ≠ current token {valid}',
-      reason: 'Client {client} sent token {token}, but the current token is {valid}.',
-      message: 'Client {client} tried to extend lock {lock} with token {token}, but the current token was {valid}',
-      tone: 'refused',
-    },
+    checksAgain: { from: 'extended.active', to: 'extended.checking', ...heartbeat },
+    stillValid: { from: 'extended.checking', to: 'extended.active', ...validToken },
+    refusesAgain: { from: 'extended.checking', to: 'extended.active', ...staleToken },
     prolongs: {
       from: 'extended.checking',
       to: 'extended',

@@ -1,4 +1,4 @@
-import type { Estimate, Theory } from '../../contract/theory.ts'
+import { coordinate, type Estimate, type Theory } from '../../contract/theory.ts'
 import { createThrottle, recordAccepted, tryAdmitRequest } from '../../engines/adaptive-throttle.ts'
 import { type Breaker, createBreaker } from '../../engines/circuit-breaker/breaker.ts'
 import { admitCall, recordCallResult } from '../../engines/circuit-breaker/call.ts'
@@ -8,14 +8,6 @@ import type { BreakerConfig } from '../../engines/circuit-breaker/policy.ts'
 import { type BreakerSettings, neutralBreakerSettings } from '../../engines/circuit-breaker/profile.ts'
 import { power } from '../../sim/exact.ts'
 import type { Random } from '../../sim/random.ts'
-
-type At = Readonly<Record<string, number>>
-
-const coordinate = (at: At, name: string): number => {
-  const value = at[name]
-  if (value === undefined) throw new Error(`Missing theory parameter ${name}`)
-  return value
-}
 
 /** Fixed settings for the theory experiments, which exercise only the trip rule. */
 const numbers: BreakerSettings = {

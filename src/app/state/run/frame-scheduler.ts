@@ -1,22 +1,13 @@
 import type { Millis } from '../../../base/units.ts'
+import type { WorkerClient } from '../../../worker/client.ts'
 import type { ChartWindow, Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
 
 /** Executes simulation commands, either in a worker or in the same thread. */
-export interface SimulationClient {
-  send(
-    command: Command,
-    detail?: ChartWindow,
-    view?: string,
-    scopes?: readonly string[],
-    speed?: number,
-  ): Promise<Frame>
+export interface SimulationClient extends Pick<WorkerClient, 'send' | 'run' | 'close'> {
   /** Preloads a lab. */
   prepare?(lab: string): void
   /** Returns true while a command is being processed. Assumed true if not implemented. */
   isBusy?(): boolean
-  /** Runs a background job and resolves with its final progress. */
-  run(job: Job, onProgress: (progress: JobProgress) => void, signal?: AbortSignal): Promise<JobProgress>
-  close(): void
 }
 
 /** The callbacks through which the scheduler reads and updates the page. */

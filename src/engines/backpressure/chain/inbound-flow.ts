@@ -1,8 +1,5 @@
 import { defineFlow, type FlowEdge } from '../../../machine/flow.ts'
-
-const pressureOn = { numbers: ['item', 'fill:share'], rule: 'the buffer is {fill} full', tone: 'caution' } as const
-const pressureOff = { ...pressureOn, tone: 'fine' } as const
-const transfer = { numbers: ['item', 'moved', 'size'], rule: '{moved} transferred, {size} now buffered' } as const
+import { overloaded, pressureOff, pressureOn, rejectionNodes, tooMany, transfer } from './flow-parts.ts'
 
 const edges = {
   arrives: { from: 'client', to: 'os', description: 'A client’s request arrives.', ...transfer, quiet: true },
@@ -89,29 +86,10 @@ const edges = {
     quiet: true,
   },
   tooMany: {
-    from: 'application',
-    to: 'answer429',
-    label: 'client limit',
+    ...tooMany,
     description: 'The client has reached its limit of buffered requests, so the application returns 429.',
-    reason: 'Its client already has {own} items buffered, and the limit is {limit}',
-    decides: true,
-    numbers: ['item', 'own', 'limit'],
-    rule: 'client’s buffered items {own} ≥ limit {limit}',
-    tone: 'refused',
-    quiet: true,
   },
-  overloaded: {
-    from: 'application',
-    to: 'answer503',
-    label: 'overload',
-    description: 'The application is overloaded and returns 503 to any client.',
-    reason: 'The application buffer is overloaded, with {size} of {capacity} in use',
-    decides: true,
-    numbers: ['item', 'size', 'capacity'],
-    rule: 'buffer is full or applying backpressure: {size} of {capacity}',
-    tone: 'failed',
-    quiet: true,
-  },
+  overloaded: { ...overloaded, description: 'The application is overloaded and returns 503 to any client.' },
 } as const satisfies Readonly<Record<string, FlowEdge<string>>>
 
 /** Receiving side: slow workers fill the application buffer, and backpressure reaches the peer through TCP. */
@@ -139,20 +117,7 @@ export const inboundFlow = defineFlow({
       description: 'Workers process requests at a limited rate.',
       shape: 'end',
     },
-    answer429: {
-      label: '429',
-      outcome: 'Rejected with 429',
-      description: 'Too Many Requests: this client exceeded its limit.',
-      shape: 'end',
-      group: 'answers',
-    },
-    answer503: {
-      label: '503',
-      outcome: 'Rejected with 503',
-      description: 'Service Unavailable: the server is overloaded.',
-      shape: 'end',
-      group: 'answers',
-    },
+    ...rejectionNodes,
     lost: {
       label: 'Lost',
       description: 'No response is sent. The client can only time out.',

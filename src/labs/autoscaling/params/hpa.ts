@@ -27,6 +27,16 @@ const policy = (defaultValue: number, label: string, unit: string, max: number) 
     shownWhen: hasBehavior,
   })
 
+const period = (label: string, type: 'Percent' | 'Pods') =>
+  durationParam(15_000, label, `Period of the ${type} policy (periodSeconds).`, {
+    min: 1000,
+    max: 1_800_000,
+    step: 1000,
+    advanced: true,
+    shownWhen: hasBehavior,
+    limits: hpaTimeLimits(1000),
+  })
+
 /** Creates a condition that holds when a resource metric is enabled with this target type. */
 const whenTargetType =
   (counts: string, by: string, kind: string) =>
@@ -137,41 +147,13 @@ export const hpaParams = group('mechanism', {
   ),
   hpaUpPercent: policy(100, 'Scale-up percent limit', 'Maximum percentage of replicas added per period.', 900),
   hpaUpPods: policy(4, 'Scale-up pod limit', 'Maximum number of pods added per period.', 100),
-  hpaUpPeriod: durationParam(15_000, 'Scale-up percent period', 'Period of the Percent policy (periodSeconds).', {
-    min: 1000,
-    max: 1_800_000,
-    step: 1000,
-    advanced: true,
-    shownWhen: hasBehavior,
-    limits: hpaTimeLimits(1000),
-  }),
-  hpaUpPodsPeriod: durationParam(15_000, 'Scale-up pod period', 'Period of the Pods policy (periodSeconds).', {
-    min: 1000,
-    max: 1_800_000,
-    step: 1000,
-    advanced: true,
-    shownWhen: hasBehavior,
-    limits: hpaTimeLimits(1000),
-  }),
+  hpaUpPeriod: period('Scale-up percent period', 'Percent'),
+  hpaUpPodsPeriod: period('Scale-up pod period', 'Pods'),
   hpaUpSelect: select('Scale-up policy selection'),
   hpaDownPercent: policy(100, 'Scale-down percent limit', 'Maximum percentage of replicas removed per period.', 100),
   hpaDownPods: policy(0, 'Scale-down pod limit', 'Maximum number of pods removed per period.', 100),
-  hpaDownPeriod: durationParam(15_000, 'Scale-down percent period', 'Period of the Percent policy (periodSeconds).', {
-    min: 1000,
-    max: 1_800_000,
-    step: 1000,
-    advanced: true,
-    shownWhen: hasBehavior,
-    limits: hpaTimeLimits(1000),
-  }),
-  hpaDownPodsPeriod: durationParam(15_000, 'Scale-down pod period', 'Period of the Pods policy (periodSeconds).', {
-    min: 1000,
-    max: 1_800_000,
-    step: 1000,
-    advanced: true,
-    shownWhen: hasBehavior,
-    limits: hpaTimeLimits(1000),
-  }),
+  hpaDownPeriod: period('Scale-down percent period', 'Percent'),
+  hpaDownPodsPeriod: period('Scale-down pod period', 'Pods'),
   hpaDownSelect: select('Scale-down policy selection'),
   cpuInitialization: durationParam(
     300_000,

@@ -10,6 +10,7 @@ export const acquisitionSequence = defineSequence({
     service: { label: 'Lock service', description: 'Manages locks, using a single Redis node, Redlock or etcd.' },
     storage: { label: 'Storage', description: 'Stores the protected data and optionally checks fencing tokens.' },
   },
+  each: { quiet: true, numbers: messageValues },
   messages: {
     acquire: {
       from: 'client',
@@ -19,16 +20,13 @@ export const acquisitionSequence = defineSequence({
         'The client requests the lock with a unique owner ID. With Redlock it sends the request to every node.',
       numbers: ['client', 'lock', 'ttl:ms'],
       rule: 'lock {lock} requested by client {client} for {ttl}',
-      quiet: true,
     },
     publish: {
       from: 'service',
       to: 'storage',
       label: 'new token',
       description: 'The service registers the new token with the storage before responding to the client.',
-      numbers: messageValues,
       rule: 'token {token} of client {client} is registered with the storage first',
-      quiet: true,
     },
     published: {
       from: 'storage',
@@ -36,9 +34,7 @@ export const acquisitionSequence = defineSequence({
       reply: true,
       label: 'registered',
       description: 'The storage has recorded the token and now rejects all lower ones.',
-      numbers: messageValues,
       rule: 'the storage has recorded token {token}',
-      quiet: true,
     },
     grant: {
       from: 'service',
@@ -46,10 +42,8 @@ export const acquisitionSequence = defineSequence({
       reply: true,
       label: 'granted: token',
       description: 'The lock was free. The client now holds it until the TTL expires.',
-      numbers: messageValues,
       rule: 'lock {lock} was free: token {token}',
       tone: 'fine',
-      quiet: true,
     },
     held: {
       from: 'service',
@@ -57,10 +51,8 @@ export const acquisitionSequence = defineSequence({
       reply: true,
       label: 'already held',
       description: 'Another client holds the lock.',
-      numbers: messageValues,
       rule: 'lock {lock} is held',
       tone: 'caution',
-      quiet: true,
     },
     retry: {
       from: 'client',
@@ -69,7 +61,6 @@ export const acquisitionSequence = defineSequence({
       description: 'The client retries because its backoff ended or the service woke it.',
       numbers: ['client', 'lock', 'ttl:ms'],
       rule: 'lock {lock} requested again by client {client}',
-      quiet: true,
     },
     queued: {
       from: 'service',
@@ -77,19 +68,15 @@ export const acquisitionSequence = defineSequence({
       reply: true,
       label: 'queued',
       description: 'The client does not need to retry, because the service will notify it.',
-      numbers: messageValues,
       rule: 'client {client} is queued for lock {lock}',
-      quiet: true,
     },
     called: {
       from: 'service',
       to: 'client',
       label: 'notify',
       description: 'The service hands the lock to the next queued client, or wakes all waiters to compete for it.',
-      numbers: messageValues,
       rule: 'client {client} is notified about lock {lock}',
       tone: 'fine',
-      quiet: true,
     },
     leave: {
       from: 'client',
@@ -97,10 +84,8 @@ export const acquisitionSequence = defineSequence({
       label: 'give up',
       description:
         'The acquire timeout has elapsed. The client leaves the queue, or releases a grant that came too late.',
-      numbers: messageValues,
       rule: 'client {client} stops waiting for lock {lock}',
       tone: 'refused',
-      quiet: true,
     },
   },
   order: [

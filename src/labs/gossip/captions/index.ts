@@ -41,8 +41,7 @@ const obstacles = {
 type Progress = Numbers<'rumorNumber' | 'informedNodes' | 'up'> &
   Readonly<{ phase: 'spreading' | 'complete' | 'stopped'; obstacle: keyof typeof obstacles }>
 
-type Round = Numbers<'source' | 'roundNumber' | 'callers' | 'fanout' | 'rounds'> &
-  Readonly<{ isPush: boolean }>
+type Round = Numbers<'source' | 'roundNumber' | 'callers' | 'fanout' | 'rounds'> & Readonly<{ isPush: boolean }>
 
 const nodes = (count: number): string => formatCount(count, 'nodes')
 const describeShare = ({ informedNodes, up }: Progress): string =>

@@ -1,12 +1,12 @@
 import { sum } from '../../../base/math.ts'
-import type { Estimate, Theory, TheoryRow } from '../../../contract/theory.ts'
+import { coordinate, type Estimate, type Theory, type TheoryRow } from '../../../contract/theory.ts'
 import { tryAcquire } from '../../../engines/rate-limit/algorithm.ts'
 import { createDecision } from '../../../engines/rate-limit/decision.ts'
 import { algorithmOf, type LimiterConfig } from '../../../engines/rate-limit/limiter.ts'
 import { erlangB } from '../../../kits/erlang.ts'
 import type { Random } from '../../../sim/random.ts'
 import { md1kBlocking, poissonOverflow } from './formulas.ts'
-import { requireParameter, type TheoryPoint, worstCases } from './worst-cases.ts'
+import { type TheoryPoint, worstCases } from './worst-cases.ts'
 
 /** Returns the mean and two standard errors of nearly independent measurements. */
 function mean(values: readonly number[]): Estimate {
@@ -109,10 +109,10 @@ const rejection = ({ column, expected, config, rate, requests }: Rejection) =>
     x: { name: 'rho', label: 'Load ρ: offered rate ÷ limit rate', min: 0.1, max: 2 },
     y: { label: 'Rejection rate' },
     curves: [{ N: 5 }, { N: 20 }, { N: 100 }],
-    expected: (at: TheoryPoint) => expected(requireParameter(at, 'N'), requireParameter(at, 'rho')),
+    expected: (at: TheoryPoint) => expected(coordinate(at, 'N'), coordinate(at, 'rho')),
     measure(at: TheoryPoint, replications: number, random: Random) {
-      const N = requireParameter(at, 'N')
-      const rho = requireParameter(at, 'rho')
+      const N = coordinate(at, 'N')
+      const rho = coordinate(at, 'rho')
       return refusedShare(config(N), rate(N) * rho, requests(N, rho), replications, random)
     },
     replications: 30,

@@ -1,4 +1,4 @@
-import type { Theory, TheoryRow } from '../../../contract/theory.ts'
+import { coordinate, type Theory, type TheoryRow } from '../../../contract/theory.ts'
 import type { LimiterConfig } from '../../../engines/rate-limit/limiter.ts'
 import { worstCasePeak } from './adversary.ts'
 
@@ -7,22 +7,15 @@ const WINDOW = 60
 /** The parameter values at which a formula is evaluated. */
 export type TheoryPoint = Readonly<Record<string, number>>
 
-/** Returns a named parameter, or throws if it is missing. */
-export const requireParameter = (at: TheoryPoint, name: string): number => {
-  const value = at[name]
-  if (value === undefined) throw new Error(`Missing theory parameter ${name}`)
-  return value
-}
-
 /** Shared setup for the worst-case results. The adversary is deterministic, so one measurement is exact. */
 const worstCase = (max: (N: number) => number, row: Omit<TheoryRow, 'at'>, configOf: (N: number) => LimiterConfig) =>
   ({
     x: { name: 'N', label: 'Limit N per window', min: 10, max: 200 },
     y: { label: 'Peak requests per window' },
     curves: [{}],
-    expected: (at: TheoryPoint) => max(requireParameter(at, 'N')),
+    expected: (at: TheoryPoint) => max(coordinate(at, 'N')),
     measure(at: TheoryPoint) {
-      const N = Math.round(requireParameter(at, 'N'))
+      const N = Math.round(coordinate(at, 'N'))
       return { value: worstCasePeak(configOf(N), N, WINDOW), error: 0 }
     },
     replications: 1,
