@@ -13,8 +13,6 @@ interface StrategyCardProps {
   readonly result: { readonly count: number; readonly word: string; readonly bad: boolean }
   /** Secondary text, usually the strategy's overhead. */
   readonly note?: string | undefined
-  /** The `data-object` of the content. */
-  readonly object?: string
   readonly children: ReactNode
 }
 
@@ -26,7 +24,7 @@ export const StrategyGroup = ({ children }: { readonly children: ReactNode }) =>
 )
 
 /** One card in a `StrategyGroup`. */
-export function StrategyCard({ children, choice, note, object, result, rule, title }: StrategyCardProps) {
+export function StrategyCard({ children, choice, note, result, rule, title }: StrategyCardProps) {
   return (
     <section className="way">
       <h2>
@@ -44,7 +42,7 @@ export function StrategyCard({ children, choice, note, object, result, rule, tit
         )}
       </h2>
       <p>{rule}</p>
-      <div data-object={object}>{children}</div>
+      <div>{children}</div>
       <p className="way-result" data-bad={result.bad}>
         <Total>
           <b>{formatNumber(result.count)}</b> {result.word}

@@ -4,6 +4,8 @@ import {
   act,
   bars,
   choice,
+  defineChallenges,
+  definePresets,
   durationParam,
   group,
   lines,
@@ -88,4 +90,19 @@ test('a series takes a tone or a dash pattern', () => {
     kind: 'lines',
     stepped: true,
   })
+})
+
+test('presets and challenges get the defaults that they omit, and keep their own values', () => {
+  const acts = [{ at: 1000, do: 'kill' }]
+  const preset = { key: 'a', title: 'A', description: 'A run.', shows: { by: 1000, parts: {} } }
+  expect(definePresets([preset, { ...preset, params: { rate: 2 }, acts, seed: 7 }])).toEqual([
+    { ...preset, params: {}, acts: [], seed: 1 },
+    { ...preset, params: { rate: 2 }, acts, seed: 7 },
+  ])
+  const texts = { key: 'a', title: 'A', text: 'Tune it.', hint: 'Wait.', explanation: 'It waits.' }
+  const challenge = { ...texts, fixed: {}, until: 1000, goals: [], solution: {} }
+  expect(defineChallenges([challenge, { ...challenge, acts, seeds: [7] }])).toEqual([
+    { ...challenge, acts: [], seeds: [1, 2, 3, 4, 5] },
+    { ...challenge, acts, seeds: [7] },
+  ])
 })

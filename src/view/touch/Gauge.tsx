@@ -1,35 +1,28 @@
 import { memo } from 'react'
-import { formatCount } from '../../base/units.ts'
 import { usePictureControls } from './controls.ts'
 import { Grip } from './Grip.tsx'
 
 interface GaugeProps {
   readonly param: string
-  /** Defaults to the name of the setting's slider. */
-  readonly label?: string
   /** The live quantity that the setting limits, in the same unit. The bar fills up to it, or else up to the handle. */
   readonly level?: number | undefined
   /** Replaces the value 0 where that turns the setting off: "never". */
   readonly zero?: string
-  /** A plural noun that replaces the setting's unit: "failures". */
-  readonly noun?: string
 }
 
 /** A bar with a handle, for a setting that has no scale in the picture. Empty if the screen does not offer it. */
-export const Gauge = memo(function Gauge({ label, level, noun, param, zero }: GaugeProps) {
+export const Gauge = memo(function Gauge({ level, param, zero }: GaugeProps) {
   const controls = usePictureControls()
   const setting = controls.number(param)
   if (!setting) return null
-  const { stops, value } = setting
-  const text = noun ? formatCount(value, noun) : setting.text
-  const longest = noun ? formatCount(stops.valueAt(stops.last), noun) : setting.longestText
+  const { label, longestText, stops, text, value } = setting
   // With a level, the bar starts one stop early, so that one below the lowest value can be told from one that reaches it.
   const lead = level === undefined && stops.last > 0 ? 0 : 1
   const place = (at: number): number => (at < stops.valueAt(0) ? 0 : (stops.indexOf(at) + lead) / (stops.last + lead))
   return (
     <div className="picture-gauge" data-gauge={param} data-level={level === undefined ? undefined : true}>
       <span aria-hidden>
-        {label ?? `${setting.label}:`} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
+        {`${label}:`} <b data-longest={longestText}>{(value === 0 && zero) || text}</b>
       </span>
       {controls.hasSliders ? (
         level !== undefined &&
@@ -41,7 +34,7 @@ export const Gauge = memo(function Gauge({ label, level, noun, param, zero }: Ga
       ) : (
         <div>
           <i style={{ width: `${place(level ?? value) * 100}%` }} />
-          <Grip param={param} label={label} place={place} />
+          <Grip param={param} place={place} />
         </div>
       )}
     </div>
