@@ -356,6 +356,12 @@ test.each([
   expect(describeHint('without', lab, { ...session(), frame: { ...frame(), experiment, scenario } })).toBe(text)
 })
 
+test('beside a comparison’s table, a conclusion names the period that it counts', () => {
+  const experiment = { done: 2, conclusion: 'It held.', period: { start: 500, end: 1000 } }
+  const comparing = { ...session(), comparison: { kind: 'without' } as const, frame: { ...frame(), experiment } }
+  expect(describeHint('tune', lab, comparing)).toBe('From 00:00.5 to 00:01.0: It held.')
+})
+
 test('the hint does not ask for an action that is about to be replayed', () => {
   const scenario = { ...frame().scenario, acts: [{ at: 60_000, set: { slowdown: 6 } }] }
   const experiment = { done: 0, gesture: { set: 'slowdown', to: 6 } }

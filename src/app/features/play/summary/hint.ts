@@ -1,3 +1,4 @@
+import { formatEventTime } from '../../../../base/units.ts'
 import { listMainSettings } from '../../../../contract/display/layout.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { ExperimentGesture, ExperimentProgress } from '../../../../contract/experiment.ts'
@@ -145,8 +146,12 @@ export function describeHint(stage: HintStage, lab: AnyLab, session: Session, is
   const progress = selectExperiment(session)
   if (!progress) return undefined
   if (stage === 'done') return 'Try another fault and ask **Why?**, or **Share** this run.'
-  if (progress.conclusion === undefined) return describeStep(lab, progress, session, isStacked)
-  return hasActedSince(progress, session) ? `Earlier: ${progress.conclusion}` : progress.conclusion
+  const { conclusion, period } = progress
+  if (conclusion === undefined) return describeStep(lab, progress, session, isStacked)
+  // A comparison's table counts the same things over the whole run.
+  if (period && session.comparison.kind !== 'none')
+    return `From ${formatEventTime(period.start)} to ${formatEventTime(period.end)}: ${conclusion}`
+  return hasActedSince(progress, session) ? `Earlier: ${conclusion}` : conclusion
 }
 
 /** The one thing that the hint's button offers after the conclusion. */
