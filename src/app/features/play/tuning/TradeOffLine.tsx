@@ -14,8 +14,8 @@ export interface PlotProps<Setting> {
 }
 
 /** In pixels: the row of the marks' labels, and the height of the line below it. */
-const TOP = 20
-const HEIGHT = 56
+const TOP = 17
+const HEIGHT = 38
 const BOTTOM = TOP + HEIGHT
 /** The room above a line that keeps rising. */
 const ARROW = 10
