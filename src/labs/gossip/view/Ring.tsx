@@ -48,6 +48,8 @@ const contents: Readonly<Record<number, ReactNode>> = {
 
 /** The least size in pixels of a node that has a name and a button. */
 const MIN_NAMED = 24
+/** A narrower ring, in pixels, has no room for a label between its left and right nodes. */
+const MIN_LABELLED_SPAN = 130
 
 /** Arranges the nodes in a ring, or in one ring on each side of a partition. */
 function arrange({ height, width }: SceneSize, flags: Uint8Array) {
@@ -78,13 +80,13 @@ function arrange({ height, width }: SceneSize, flags: Uint8Array) {
     const centre: Point = [span * (Math.floor(middle[0] / span) + 0.5), height / 2]
     return `M${at(from)}Q${between(middle, centre, 0.4)} ${at(to)}`
   }
-  return { size, at, curve, partitions: sides.length > 1 ? [span] : [] }
+  return { size, span, at, curve, partitions: sides.length > 1 ? [span] : [] }
 }
 
-/** The side of a node that faces the middle of the picture, where a label covers no neighbour. */
-function findInside([x, y]: Point, { height, width }: SceneSize) {
-  if (Math.abs(y - height / 2) > height / 3) return y > height / 2 ? 'above' : 'below'
-  return x > width / 2 ? 'left' : 'right'
+/** The side of a node that faces the middle of its ring, where a label covers neither a neighbour nor the partition. */
+function findInside([x, y]: Point, height: number, span: number) {
+  if (Math.abs(y - height / 2) > height / 3 || span < MIN_LABELLED_SPAN) return y > height / 2 ? 'above' : 'below'
+  return x % span > span / 2 ? 'left' : 'right'
 }
 
 /** A small cluster with its messages. A line joins each informed node to the node that informed it. */
@@ -94,7 +96,7 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
   return (
     <Scene summary={`${nodes.map((node) => describeNode(frame, node)).join('. ')}.`}>
       {(scene) => {
-        const { at, curve, partitions, size } = arrange(scene, flags)
+        const { at, curve, partitions, size, span } = arrange(scene, flags)
         const messages = recent.map((message) => {
           const { arrivesAt, fate, from, kind, number, sentAt, to } = message
           return {
@@ -129,7 +131,7 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
                   at={at(node)}
                   size={size}
                   name={`n${node}`}
-                  label={status === 'down' ? findInside(at(node), scene) : isNamed ? 'inside' : 'none'}
+                  label={status === 'down' ? findInside(at(node), scene.height, span) : isNamed ? 'inside' : 'none'}
                   {...looks[status]}
                   ring={rumor > 0 && node === source ? { fraction: 1 } : undefined}
                   object={nameObjects(node, status, overlay)}

@@ -148,7 +148,7 @@ function Dependencies({ compact, frame: { dependencies, probed }, layout }: Part
   const shown = [...dependencies.entries()].filter(
     ([index, state]) => !compact || ALWAYS_DRAWN.includes(names[index]!) || state !== 'up',
   )
-  const { pitch, top } = stackDependencies(layout, shown.length, shown.at(-1)![1] === 'slow' ? 2 : 1)
+  const { pitch, size, top } = stackDependencies(layout, shown.length, shown.at(-1)![1] === 'slow' ? 2 : 1)
   return shown.map(([index, state], position) => {
     const x = width - (layout.isNarrow ? 21 : 26)
     const y = top + position * pitch
@@ -162,7 +162,7 @@ function Dependencies({ compact, frame: { dependencies, probed }, layout }: Part
         />
         <Node
           at={[x, y]}
-          size={pitch / 2}
+          size={size}
           kind={names[index] === 'API' ? 'server' : 'store'}
           name={names[index]!}
           label="below"

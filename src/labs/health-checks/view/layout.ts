@@ -36,12 +36,14 @@ const LABEL_GAP = 4
 const LABEL_LINE = 15
 
 /**
- * Returns the distance between the dependencies, which are half of it high, and the center of the first. They stand
- * around the pods' row, unless the last one's label of `lines` lines would then leave the picture.
+ * Returns the distance between the dependencies, their size, and the center of the first. They stand around the pods'
+ * row, unless the last one's label of `lines` lines would then leave the picture.
  */
 export function stackDependencies({ height, row }: PodLayout, count: number, lines: number) {
   const bottom = height - LABEL_GAP - lines * LABEL_LINE
   const pitch = Math.min(66, (bottom - BADGE_ROOM) / (count - 0.5))
   const span = pitch * (count - 1)
-  return { pitch, top: Math.max(BADGE_ROOM + pitch / 4, Math.min(row - span / 2, bottom - pitch / 4 - span)) }
+  // In a low picture they shrink, so that a label stays clear of the badge below it.
+  const size = Math.max(pitch / 3, Math.min(pitch / 2, pitch - 2 * LABEL_GAP - LABEL_LINE - BADGE_ROOM))
+  return { pitch, size, top: Math.max(BADGE_ROOM + pitch / 4, Math.min(row - span / 2, bottom - pitch / 4 - span)) }
 }

@@ -38,7 +38,8 @@ export function Database({ at, compact, onWhy, params, size, system: { cells, no
     running === 0
       ? formatCount(cores, 'idle cores')
       : `${formatQueries(running)}${wasted > 0 ? `, ${formatNumber(wasted)}\u00a0wasted` : ' running'}`
-  const note = read[cursor] ? text : `${load}${each > 1 && running > 0 ? ` (${each} per cell)` : ''}`
+  // A compact picture has no room for a third line.
+  const note = read[cursor] ? text : `${load}${each > 1 && running > 0 && !compact ? ` (${each} per cell)` : ''}`
   return (
     <>
       <Node

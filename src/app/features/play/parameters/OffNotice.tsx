@@ -3,11 +3,13 @@ import { CODE } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { useIsPaired } from '../../../state/run/compare.ts'
 import { play } from '../../../state/run/playback.ts'
 import { restartWithSettings, setParams, triggerAction } from '../../../state/run/run.ts'
 import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { selectView } from '../../../state/storage/preferences.ts'
+import { useLayout } from '../../../ui/layout.ts'
 import { useSettings } from './use-settings.ts'
 
 /** Says that the lab's mechanism is off, with a button that turns it on. */
@@ -15,11 +17,14 @@ export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const { values } = useSettings(lab)
   const tab = useSelectedTab(lab)
   const state = useSession(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0]?.split('.')[0])
+  // A small window needs the room for a comparison's pictures, whose titles and sentence say what differs.
+  const isSmall = useLayout() !== 'laptop'
+  const isCrowded = useIsPaired() && isSmall
   // A user's design takes the place of the mechanism.
   const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never, state)
   if (lab.project?.isRunning && tab.kind === 'overview') return <CodeNotice lab={lab} />
   // Other views need their whole height, and have their own notice when they are inactive.
-  if (!off || tab.kind !== 'overview') return null
+  if (!off || isCrowded || tab.kind !== 'overview') return null
   const set = off.set as ParamValues
   const turnOn = (): void => {
     if (off.act) void triggerAction(off.act).then(play)

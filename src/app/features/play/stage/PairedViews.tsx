@@ -16,21 +16,14 @@ import { OtherRunMenu } from '../compare/OtherRunMenu.tsx'
 import { Pair, RunPicture, useIsOwnRun } from '../compare/Pair.tsx'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { Catch } from '../tuning/Catch.tsx'
-import {
-  arrangeFigures,
-  COMPACT_HEIGHT,
-  DEFAULT_SYSTEM_HEIGHT,
-  findDesignColumns,
-  TITLE_HEIGHT,
-} from './arrangement.ts'
+import { arrangeFigures, COMPACT_HEIGHT, DEFAULT_SYSTEM_HEIGHT, TITLE_HEIGHT } from './arrangement.ts'
 import { LabView, UNTOUCHABLE } from './LabView.tsx'
 import { USUAL_DIAGRAM } from './Overview.tsx'
+import { arrangePair } from './pair-arrangement.ts'
 import { TabView } from './Views.tsx'
 
 /** The height in pixels of a view other than the system's picture. */
 const VIEW_HEIGHT = 380
-/** The least width, in pixels, of two pictures side by side. */
-const TWO_PICTURES_WIDTH = 621
 /** In a lower stage, in pixels, the verdict takes the caption's place. */
 const MIN_CAPTION_HEIGHT = 570
 /** A title with more characters is set smaller, so that it leaves the picture its height. */
@@ -75,15 +68,12 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
     design: diagram === DESIGN ? needed : undefined,
   }
   const arrangement = natural || !diagram ? 'column' : arrangeFigures(space)
-  const fitsAll =
-    arrangement === 'row' || natural || height >= 2 * least + (diagram && arrangement === 'column' ? needed.min : 0)
-  // The diagram gives way if the second picture would otherwise be out of view. A phone's tabs choose between them.
-  const omitsDiagram = !fitsAll && !figure && width < TWO_PICTURES_WIDTH && height >= 2 * least
-  const isStack = fitsAll || omitsDiagram
-  const rows = isStack && width < TWO_PICTURES_WIDTH ? 2 : 1
+  const room = natural ? { ...space, height: Infinity } : space
+  const { columns, isNarrow, omitsDiagram, wraps } = arrangePair(room, arrangement, least, diagram ? needed.min : 0)
+  const rows = wraps && isNarrow ? 2 : 1
   const style = {
     '--diagram-height': toRem(needed.min),
-    '--row-columns': findDesignColumns(space),
+    '--row-columns': columns,
     '--least-height': toRem(least),
     '--usual-height': toRem(rows * (usual + TITLE_HEIGHT)),
   } as React.CSSProperties
@@ -103,7 +93,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
       <div ref={figures} className="paired-figures" data-arrangement={arrangement}>
         <ShowsTotalsContext value={isWhole}>
           {hasPictures ? (
-            <div className="without-pictures" data-wraps={isStack} data-long-titles={hasLongTitles}>
+            <div className="without-pictures" data-wraps={wraps} data-long-titles={hasLongTitles}>
               <Pair
                 own={<Picture {...picture} />}
                 other={<Picture {...picture} menu={isMenuInTitle && <OtherRunMenu lab={lab} />} />}

@@ -16,7 +16,7 @@ const WRAPPED_LABELS_HEIGHT = 24
 /** The picture above the diagram, beside it, or only one of them. */
 export type Arrangement = 'column' | 'row' | 'diagram' | 'picture'
 
-interface Space {
+export interface Space {
   readonly width: number
   readonly height: number
   /** The height of the whole picture above the whole diagram. */
@@ -27,7 +27,7 @@ interface Space {
 }
 
 /** In pixels: the least width of a picture, its title, and the space around a diagram beside it. */
-const MIN_PICTURE_WIDTH = 300
+export const MIN_PICTURE_WIDTH = 300
 export const TITLE_HEIGHT = 26
 const DIAGRAM_PADDING = 16
 
