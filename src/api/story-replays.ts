@@ -47,6 +47,7 @@ export class VariantRun {
     const params = SPEC in set ? set : { ...scenario.params, ...set }
     this.lab = labOf(lab, params)
     this.run = startRun(this.lab, { ...scenario, acts, params })
+    this.run.isMeasuredOnly = true
     this.#workloads = requireSystem(lab).faultResponse(scenario.params).workloads
     this.#maxEvents = maxEvents
   }

@@ -39,6 +39,7 @@ export function* measureRunResumably(
   const scenario = { ...listed, params: withSpecDefaults(named, listed.params) }
   const lab = labOf(named, scenario.params)
   const run = startSweepRun(lab, scenario, sweep)
+  run.isMeasuredOnly = sweep.isMeasuredOnly === true
   const moved = Object.keys(cells[number % cells.length] ?? {}).find(
     (name) => run.params[name] !== scenario.params[name],
   )

@@ -14,6 +14,8 @@ export interface SimContext<Params, Event, Stream extends string = string> {
   readonly excess?: ExceededLimit | undefined
   /** A place for what the model derives from the parameters and streams. It is no part of the run's state. */
   derived?: unknown
+  /** Set if nobody reads this run's parts or diagnosis, so that a model may omit them. Its events stay the same. */
+  readonly isMeasuredOnly?: boolean
   /** Schedules an event at `due`. Throws if that is in the past. Simultaneous events run in scheduling order. */
   at(due: Millis, event: Event): void
   /** Schedules an event after a non-negative delay. */

@@ -71,6 +71,7 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   readonly random: Readonly<Record<Stream, Random>>
   observer: Observer<Event> | undefined
   derived: unknown
+  isMeasuredOnly = false
   /** The resource limit that was exceeded. The run can then only continue from a snapshot. */
   excess: ExceededLimit | undefined
   /** Set if the model ended the run. `excess` is then 'halted'. */

@@ -83,7 +83,7 @@ const dispatch = createDispatcher<SystemWorld, SystemEvent, SystemContext>({
   control: (world, { service, step }, ctx) => runControlStep(world, service, step, ctx),
   measure(world, _, ctx) {
     measure(world, ctx)
-    updateDiagnosis(world, ctx.plan, ctx.now)
+    if (!ctx.simulator.isMeasuredOnly) updateDiagnosis(world, ctx.plan, ctx.now)
   },
 })
 

@@ -34,6 +34,8 @@ export interface Sweep {
   readonly hasFigures?: true
   /** Diagnoses a system at each sample after `sharedUntil`, and records the `phases`. */
   readonly isDiagnosed?: boolean
+  /** A system then records neither its requests' steps nor its diagnosis, whose probes stay at 0. */
+  readonly isMeasuredOnly?: boolean
   /** No scenario acts by this time, so those with equal seeds and parameters resume from one checkpoint. Needs `drawn`. */
   readonly sharedUntil?: Millis
   /** Ends a run, and its curves, once it has settled back to normal. Its `values` and `goals` are read then. */

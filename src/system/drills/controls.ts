@@ -94,6 +94,7 @@ export class Controls {
     const declared = specScenario(system)
     const scenario = { ...declared, seed, params: { ...declared.params, ...params }, ...(isCalm && { acts: [] }) }
     const run = new Simulation(simulationSetup(system, scenario))
+    run.isMeasuredOnly = true
     run.plan(toInterventions(system, scenario))
     const readProbe = (key: string): number => system.probes[key]!.read(run.world, run.params as never, run.now)
     const counted = workloads.filter(({ key }) => key !== ignored)

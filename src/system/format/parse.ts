@@ -28,8 +28,8 @@ export interface ParsedSystem {
 
 const COMPOSE_FILE = 'This is a Compose file. Convert it with Import, or with --lab system --import.'
 
-/** The page reads the same few texts in many places, and a large one takes a tenth of a second to parse. */
-const MAX_REMEMBERED = 4
+/** The page reads the same few texts in many places, and a search for fixes reads each of a batch of 16 twice. */
+const MAX_REMEMBERED = 20
 const remembered = new Map<string, ParsedSystem>()
 
 /** Parses and validates a system specification in YAML or JSON. Never throws. */

@@ -75,7 +75,7 @@ export class SystemContext {
    * reconstructs the request's trace.
    */
   recordStep(part: number, row: number, request: number, a = 0, b = 0): void {
-    this.simulator.recordPart(part, request, a, b, row)
+    if (!this.simulator.isMeasuredOnly) this.simulator.recordPart(part, request, a, b, row)
   }
 
   /** Names an earlier event as a cause of the current one. 0 stands for no event. */

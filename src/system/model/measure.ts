@@ -5,7 +5,7 @@ import { areConnectionsAccountedFor } from '../mechanisms/pool/audit.ts'
 import { measureQueue } from '../mechanisms/queue/health.ts'
 import { requestPoll } from '../mechanisms/queue/publish.ts'
 import type { SystemContext } from './context.ts'
-import { countReplicas, isServing } from './controllers/pool.ts'
+import { isServing } from './controllers/pool.ts'
 import { measureHarm } from './harm.ts'
 import { rollIncreases } from './health.ts'
 import { usage } from './meters.ts'
@@ -33,8 +33,13 @@ export const hasCpuCapacity = ({ cores, workers }: ServicePlan): boolean => core
 function measureCpu(world: SystemWorld, service: ServicePlan, now: Millis): void {
   const state = world.services[service.index]!
   let used = 0
-  for (let slot = 0; slot < service.slots; slot += 1) used += usage(world, service, slot, 'cpu', now)
-  const running = countReplicas(state.pool, isServing)
+  let running = 0
+  for (const replica of state.pool.replicas) {
+    // Most slots are spares that have never had a replica.
+    if (replica.phase === 'absent' && replica.generation === 0) continue
+    used += usage(world, service, replica.slot, 'cpu', now)
+    if (isServing(replica)) running += 1
+  }
   const utilisation = (used - state.cpuMark) / (MEASURE_INTERVAL * running)
   // A replica that stopped during the interval has used CPU time but is no longer counted.
   state.cpu = running > 0 && hasCpuCapacity(service) ? Math.min(1, Math.max(0, utilisation)) : NaN

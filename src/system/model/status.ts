@@ -72,12 +72,12 @@ function classify(world: SystemWorld, plan: Plan, now: Millis): Status {
   const { failed, requests, succeeded } = world.clients.recent
   const completed = succeeded + failed
   const work = clientWork(world, plan)
-  const hasOverdue = findOverdue(world, plan, now, 1).size > 0
   if (lostShare(work) >= FAILING_FROM) return 'failing'
   const sinceSuccess = now - world.health.lastSuccessAt
   const isSilent =
     completed === 0 && requests >= MIN_STUCK_REQUESTS && sinceSuccess > clientLatency(world, plan, 'slow')
   if (isSilent && isBacklogged(world)) return 'failing'
+  const hasOverdue = findOverdue(world, plan, now, 1).size > 0
   if (hasOverdue && sinceSuccess > MIN_OVERDUE_AGE) return 'failing'
   if (work.useful === 0 && world.health.requestStatus !== 'healthy') return world.health.requestStatus
   const losesWork = Math.max(lostShare(work), failed / completed || 0) >= DEGRADED_FROM

@@ -7,6 +7,7 @@ import type { FixReport } from '../../../src/system/analysis/fixes/report.ts'
 import { type FixOptions, searchFixes } from '../../../src/system/analysis/fixes/search.ts'
 import { describeGain, summarizeFixes } from '../../../src/system/analysis/fixes/text.ts'
 import { describeIncident } from '../../../src/system/analysis/judge/incident.ts'
+import { createSimulate } from '../../../src/system/analysis/judge/runs.ts'
 import { createWeakPointSearch } from '../../../src/system/analysis/weak-points/search.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { derive, system } from '../shop.ts'
@@ -85,6 +86,22 @@ test('runs that resume from a checkpoint equal those that start at 0', () => {
   const { sharedUntil, ...sweep } = createWeakPointSearch(system, scenarioOf(retryStorm), { seeds: 2 }).sweep
   expect(sharedUntil).toBe(29_999)
   expect(runSweep({ ...sweep, sharedUntil: sharedUntil! })).toEqual(runSweep(sweep))
+})
+
+test('a run omits its diagnosis unless a probe reads it, and has the same curves either way', async () => {
+  const incident = await describeIncident(system, scenarioOf(retryStorm), 40_000)
+  const sweeps: Sweep[] = []
+  function record(sweep: Sweep) {
+    sweeps.push(sweep)
+    return Promise.resolve(runSweep(sweep))
+  }
+  const simulate = createSimulate(incident, record, () => undefined)
+  const plan = { spec: incident.spec, seed: 1, acts: incident.acts }
+  const [diagnosed] = await simulate([plan], { probes: ['api.causeTime'] })
+  const [measured] = await simulate([plan])
+  expect(sweeps.map(({ isMeasuredOnly }) => isMeasuredOnly)).toEqual([false, true])
+  expect(diagnosed!('api.causeTime').at(-1)).toBeGreaterThan(0)
+  for (const probe of sweeps[1]!.sampled!) expect(measured!(probe), probe).toEqual(diagnosed!(probe))
 })
 
 const searchSpike = (duration: string) =>

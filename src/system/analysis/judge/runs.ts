@@ -13,6 +13,8 @@ import { listMeasuredProbes } from './measure.ts'
 /** The number of samples of each probe after time 0. */
 export const POINTS = 90
 
+const DIAGNOSIS_PROBE = /\.(causeTime|affectedTime)$/
+
 /** Executes every run of a sweep, and calls `onRun` after each. To cancel the search, it rejects. */
 export type SweepRunner = (sweep: Sweep, onRun: () => void) => Promise<readonly SweepRunResult[]>
 
@@ -74,6 +76,7 @@ export const createSimulate =
       ...(earlyEnd && { earlyEnd }),
       ...(endsSettledAfter !== undefined && { endsSettledAfter }),
       ...(onDiagnosis ? { isDiagnosed: true } : findSharedStart(plans)),
+      isMeasuredOnly: !onDiagnosis && !probes.some((probe) => DIAGNOSIS_PROBE.test(probe)),
     }
     const results = plans.length > 0 ? await runSweep(sweep, onRun) : []
     onDiagnosis?.(results.find(({ run }) => run === plans.length - 1)?.phases ?? [])

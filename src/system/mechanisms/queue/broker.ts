@@ -176,14 +176,15 @@ export function countLongWaits(broker: Broker, time: Millis): number {
  * delivery failed, if they have had at least `deliveries` deliveries or were older than `lastChance` when it began.
  */
 export function countStuckDelivered(broker: Broker, time: Millis, deliveries: number, lastChance = Infinity): number {
-  const { messages } = broker
+  const { lists, messages, returned } = broker
+  const { deliveredAt, deliveries: made, publishedAt, state } = messages
+  const isStuck = (row: number): boolean =>
+    publishedAt[row]! < time ||
+    (state[row] === INVISIBLE && (made[row]! >= deliveries || deliveredAt[row]! - publishedAt[row]! > lastChance))
+  // This runs every simulated second, and `forEachDelivered` cannot inline the visitors of its several callers.
   let count = 0
-  forEachDelivered(broker, (row) => {
-    const hasFailed =
-      messages.state[row] === INVISIBLE &&
-      (messages.deliveries[row]! >= deliveries || messages.deliveredAt[row]! - messages.publishedAt[row]! > lastChance)
-    if (hasFailed || messages.publishedAt[row]! < time) count += 1
-  })
+  for (let row = lists.first[LEASED]!; row !== NONE; row = lists.next[row]!) if (isStuck(row)) count += 1
+  for (const row of returned) if (isStuck(row)) count += 1
   return count
 }
 
