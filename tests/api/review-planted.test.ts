@@ -42,7 +42,7 @@ const weaknesses = [
   ['no timeout', { call: 'timeout: 0' }, /shop → db has no timeout/],
   ['both', { probes: '', call: 'timeout: 0' }, /Liveness probes (?:may )?restart shop/],
   ['impatient clients that retry', { clients: 'timeout: 2s, retry: { attempts: 5 }' }, /Retries/],
-  ['more traffic than it can serve', { rate: 12 }, /Without any fault/],
+  ['more traffic than it can serve', { rate: 7 }, /Without any fault/],
 ] as const
 
 test.each(weaknesses)('a system with %s gets no shorter review, which names that', async (_, weakness, finding) => {

@@ -115,7 +115,7 @@ test('a timeout on a database cancels its queries', async () => {
 })
 
 test('an overloaded cache server gets a second replica', async () => {
-  const { fixes } = await search(cases.busyCache)
+  const { fixes } = await search(cases.busyCache.replace('60s', '20s'))
   expect(fixes[0]).toMatchObject({ set: { 'redis.replicas': 2 }, outcome: { lostWork: 0 } })
   expect(keysOf(fixes).filter((key) => key.startsWith('redis.'))).toEqual(['redis.replicas'])
 })

@@ -7,12 +7,22 @@ import { findFixes } from './first-fix.ts'
 import { deadLetters, slowDrain } from './reported-incidents.ts'
 
 test('a story tells dead letters from late messages, and `lost` keeps its meaning', async () => {
-  const storyOf = async (system: string) => (await run({ system }, { until: 4_800_000, jobs: 1 })).story!
-  const before = await storyOf(deadLetters)
-  const after = await storyOf(deadLetters.replace('maxDeliveries: 3', 'maxDeliveries: 30'))
-  expect(before).toMatchObject({ lost: 763, destroyed: 643, deadLettered: 643, late: 120, waiting: 0 })
-  expect(after).toMatchObject({ lost: 763, destroyed: 0, late: 763, waiting: 0 })
-  expect(before.periods).toMatchObject([{ deadLettered: 643, late: 120 }])
+  // A shorter outage lowers the cost. The text of the whole one is tested with the reported faults.
+  const system = deadLetters.replace('for: 1h', 'for: 15m')
+  const play = (set = {}) => run({ system }, { set, until: 1_500_000, jobs: 1 })
+  const { probes, story } = await play()
+  const deadLettered = probes['outbox.deadLettered']!
+  const late = probes['outbox.late']!
+  const lost = deadLettered + late
+  expect(Math.min(deadLettered, late)).toBeGreaterThan(20)
+  expect(story).toMatchObject({ lost, destroyed: deadLettered, deadLettered, late, waiting: 0 })
+  expect(story!.periods).toMatchObject([{ deadLettered, late }])
+  expect((await play({ 'outbox.maxDeliveries': 30 })).story).toMatchObject({
+    lost,
+    destroyed: 0,
+    late: lost,
+    waiting: 0,
+  })
 })
 
 test('failed, late and waiting requests add up to the lost and stuck ones, for each source', async () => {
