@@ -164,9 +164,8 @@ export class SeekableRun<Params, World, Event, Stream extends string = string> {
     accepts: (world: World, event: number, time: Millis) => boolean,
   ): Simulation<Params, World, Event, Stream> {
     const found = this.#checkpoints.findLast(({ position, world }) => accepts(world, position.event, position.time))
-    const simulation = new Simulation(this.#setup)
+    const simulation = new Simulation(this.#setup, found ?? this.#checkpoints[0])
     simulation.plan(this.#acts)
-    simulation.restore(found ?? (this.#checkpoints[0] as Snapshot<Params, World, Event>))
     return simulation
   }
 

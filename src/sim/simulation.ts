@@ -77,7 +77,8 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   /** Set if the model ended the run. `excess` is then 'halted'. */
   halted: HaltReason | undefined
 
-  constructor(setup: SimulationSetup<Params, World, Event, Stream>) {
+  /** Starts at time 0, or from a snapshot of a run with the same setup. */
+  constructor(setup: SimulationSetup<Params, World, Event, Stream>, from?: Snapshot<Params, World, Event>) {
     this.#model = setup.model
     this.#setup = setup
     this.#samples = new SampleGrid(setup.every ?? Infinity)
@@ -89,7 +90,7 @@ export class Simulation<Params, World, Event, Stream extends string = string>
     this.world = setup.model.start(this)
     // Restoring now gives the state the same hidden classes as after a seek, so that the JIT compiles handlers only
     // once. The snapshot's own copy looks redundant, but long runs of some labs are slower without it.
-    this.restore(this.snapshot())
+    this.restore(from ?? this.snapshot())
   }
 
   get now(): Millis {
