@@ -1,14 +1,19 @@
+import type { AnyLab } from '../../src/contract/lab.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
 import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { Digest } from '../../src/sim/digest.ts'
 import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import type { Snapshot } from '../../src/sim/simulation.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
-import { sampleSize } from '../sample.ts'
+import { sampleOf, sampleSize } from '../sample.ts'
 import type { ContractRule } from './rule.ts'
 import {
+  type AnyRun,
   getReferenceRuns,
   MAX_EVENTS,
+  oncePerLab,
+  type ReferenceRun,
   RUN_DURATION,
   randomIntegers,
   runBriefly,
@@ -22,7 +27,15 @@ const END = { time: RUN_DURATION, event: MAX_EVENTS }
 const SEEK_LIMIT = { time: 10 * RUN_DURATION, event: 3 * MAX_EVENTS }
 /** The other scenarios seek within the checked run. */
 const LONG_SEEK_RUNS = 3
+const SHORT_SEEK_RUNS = 2
 const SEEKS = sampleSize(8, 50)
+const FRAMES = 60
+const EVENTS_PER_STEP = 97
+/** A run is resumed from a copy of its snapshot after this many events. */
+const RESUME_AT = 700
+/** The combined run takes a snapshot after one step in this many. */
+const STEPS_PER_SNAPSHOT = sampleSize(16, 1)
+const IDLE_OBSERVER = { handling: () => {}, onPart: () => {}, sampled: () => {} }
 
 /** A simulation whose events cannot be changed once they are scheduled. */
 class FrozenEventSimulation extends Simulation<never, unknown, unknown> {
@@ -47,11 +60,63 @@ const digestOf = (value: unknown): string => {
   return digest.toString()
 }
 
+const listFrameEnds = (): readonly number[] => randomIntegers(FRAMES, RUN_DURATION).toSorted((a, b) => a - b)
+
+function startFrozenRun(lab: AnyLab, scenario: Scenario): AnyRun {
+  const run = new FrozenEventSimulation(simulationSetup(lab, scenario) as never)
+  run.plan(deepFreeze(toInterventions(lab, scenario)) as never)
+  return run as never
+}
+
+/**
+ * Repeats a run in every way at once: from its link, with frozen events and an observer, in frames and steps, and resumed
+ * from a clone and then a JSON copy of its snapshot. Returns whether it still ends in the same state.
+ */
+function matchesInEveryMode(lab: AnyLab, { digest, position, scenario }: ReferenceRun): boolean {
+  const read = readLink(encodeLink({ scenario, position, breakpoints: [] }), [lab])
+  if (read.kind !== 'lab' || read.errors.length > 0) return false
+  const end = read.shared.position ?? END
+  const frameEnds = listFrameEnds().filter((time) => time < end.time)
+  let steps = 0
+  function playUntil(run: AnyRun, event: number): void {
+    run.observer = IDLE_OBSERVER
+    for (const time of [...frameEnds.filter((each) => each >= run.now), end.time]) {
+      if (time < end.time && run.number >= event) return
+      while (run.advance({ time, event }, { events: EVENTS_PER_STEP }) === 'behind') {
+        if (steps % STEPS_PER_SNAPSHOT === 0) run.snapshot()
+        steps += 1
+      }
+    }
+  }
+  const first = startFrozenRun(lab, read.shared.scenario)
+  playUntil(first, Math.min(RESUME_AT, end.event))
+  const snapshot = first.snapshot()
+  const copied = fromJson(toJson(structuredClone(snapshot))) as typeof snapshot
+  if (digestOf(copied) !== digestOf(snapshot)) return false
+  deepFreeze(copied.queue.events)
+  const resumed = startFrozenRun(lab, read.shared.scenario)
+  resumed.restore(copied)
+  playUntil(resumed, end.event)
+  resumed.advance(end)
+  return resumed.stateHash() === digest
+}
+
+/** The runs that differ or throw with all modes combined. Each rule repeats these in its own mode, to find the cause. */
+const listSuspectRuns = oncePerLab((lab) =>
+  getReferenceRuns(lab).filter((reference) => {
+    try {
+      return !matchesInEveryMode(lab, reference)
+    } catch {
+      return true
+    }
+  }),
+)
+
 export const determinismRules: readonly ContractRule[] = [
   {
     name: 'runs are deterministic and depend on the seed',
     *violations({ lab }) {
-      for (const { digest, name, scenario } of getReferenceRuns(lab)) {
+      for (const { digest, name, scenario } of listSuspectRuns(lab)) {
         if (runBriefly(lab, scenario).stateHash() !== digest) yield `${name} runs differently the second time`
       }
       const seeds = [1, 2, 3].map((seed) =>
@@ -63,9 +128,9 @@ export const determinismRules: readonly ContractRule[] = [
   {
     name: 'frame length and observers do not affect a run',
     *violations({ lab }) {
-      for (const { digest, name, scenario } of getReferenceRuns(lab)) {
+      for (const { digest, name, scenario } of listSuspectRuns(lab)) {
         const run = startRun(lab, scenario)
-        for (const time of [...randomIntegers(60, RUN_DURATION)].sort((a, b) => a - b)) run.advance({ ...END, time })
+        for (const time of listFrameEnds()) run.advance({ ...END, time })
         run.advance(END)
         // A frame that ends between the last allowed event and the next one leaves the clock at the frame's end.
         const direct = run.number === END.event && run.stateHash() !== digest ? startRun(lab, scenario) : undefined
@@ -73,8 +138,8 @@ export const determinismRules: readonly ContractRule[] = [
         const expected = direct?.stateHash() ?? digest
         if (run.stateHash() !== expected) yield `${name} differs when advanced frame by frame`
         const stepped = startRun(lab, scenario)
-        stepped.observer = { handling: () => {}, onPart: () => {}, sampled: () => {} }
-        while (stepped.advance(END, { events: 97 }) === 'behind') stepped.snapshot()
+        stepped.observer = IDLE_OBSERVER
+        while (stepped.advance(END, { events: EVENTS_PER_STEP }) === 'behind') stepped.snapshot()
         if (stepped.stateHash() !== digest) yield `${name} differs when stepped or observed`
       }
     },
@@ -82,7 +147,9 @@ export const determinismRules: readonly ContractRule[] = [
   {
     name: 'seeking gives the same state as replaying',
     *violations({ lab }) {
-      for (const [index, { name, scenario }] of sampleScenarios(lab).entries()) {
+      const all = sampleScenarios(lab)
+      const sought = [...all.slice(0, LONG_SEEK_RUNS), ...sampleOf(all.slice(LONG_SEEK_RUNS), SHORT_SEEK_RUNS)]
+      for (const [index, { name, scenario }] of sought.entries()) {
         const isLong = index < LONG_SEEK_RUNS
         const timeline = new SeekableRun(simulationSetup(lab, scenario), toInterventions(lab, scenario))
         timeline.seek(isLong ? SEEK_LIMIT : END)
@@ -103,9 +170,9 @@ export const determinismRules: readonly ContractRule[] = [
   {
     name: 'a run resumes identically from a JSON copy or structured clone of its snapshot',
     *violations({ lab }) {
-      for (const { digest, name, scenario } of getReferenceRuns(lab)) {
+      for (const { digest, name, scenario } of listSuspectRuns(lab)) {
         const run = startRun(lab, scenario)
-        run.advance(END, { events: 700 })
+        run.advance(END, { events: RESUME_AT })
         const snapshot = run.snapshot() as Snapshot<never, unknown, unknown>
         const original = digestOf(snapshot)
         for (const [how, copied] of [
@@ -124,9 +191,8 @@ export const determinismRules: readonly ContractRule[] = [
   {
     name: 'handlers do not mutate events',
     *violations({ lab }) {
-      for (const { digest, name, scenario } of getReferenceRuns(lab)) {
-        const run = new FrozenEventSimulation(simulationSetup(lab, scenario) as never)
-        run.plan(deepFreeze(toInterventions(lab, scenario)) as never)
+      for (const { digest, name, scenario } of listSuspectRuns(lab)) {
+        const run = startFrozenRun(lab, scenario)
         run.advance(END)
         if (run.stateHash() !== digest) yield `${name} differs`
       }
@@ -135,7 +201,7 @@ export const determinismRules: readonly ContractRule[] = [
   {
     name: 'a link reproduces its run exactly',
     *violations({ lab }) {
-      for (const { digest, name, position, scenario } of getReferenceRuns(lab)) {
+      for (const { digest, name, position, scenario } of listSuspectRuns(lab)) {
         const read = readLink(encodeLink({ scenario, position, breakpoints: [] }), [lab])
         if (read.kind !== 'lab' || read.errors.length > 0) yield `${name} has no valid link`
         else {

@@ -54,7 +54,7 @@ export const sampleScenarios = (lab: AnyLab): readonly NamedScenario[] => [
   ...randomScenarios(lab, sampleSize(2, 4)),
 ]
 
-interface ReferenceRun extends NamedScenario {
+export interface ReferenceRun extends NamedScenario {
   /** The digest at the end of the checked run. */
   readonly digest: string
   readonly position: AnyRun['position']

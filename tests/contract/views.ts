@@ -10,10 +10,12 @@ import { leafStates, type Machine } from '../../src/machine/machine.ts'
 import type { PartText } from '../../src/machine/part.ts'
 import type { Sequence } from '../../src/machine/sequence.ts'
 import { VALUES_PER_PART } from '../../src/sim/simulation.ts'
+import { sampleSize } from '../sample.ts'
 import type { ContractRule } from './rule.ts'
 import {
   type AnyRun,
   MAX_EVENTS,
+  oncePerLab,
   presetsOf,
   RUN_DURATION,
   randomScenarios,
@@ -23,6 +25,8 @@ import {
 
 /** Number of positions per run at which views are checked. */
 const SAMPLES = 40
+/** The worker sends a view's data to the page as a structured clone, which is tried at one position in this many. */
+const SAMPLES_PER_CLONE = sampleSize(8, 1)
 /** The dash that formatters print for NaN, as opposed to one inside a range. */
 const MISSING_NUMBER = /(?<!\w)–|–(?!\w)/
 /** Allowed extra width of a live label over its declared text. One extra line is also allowed. */
@@ -45,17 +49,6 @@ function listNodeKeys(lab: AnyLab, key: string): readonly string[] {
   return Object.keys(drawable.kind === 'flow' ? drawable.nodes : drawable.participants)
 }
 
-/** Samples every diagram, caption and view across several runs. */
-function* samplePositions(lab: AnyLab): Iterable<{ readonly name: string; readonly run: AnyRun }> {
-  for (const { name, scenario } of sampleScenarios(lab)) {
-    const run = startRun(lab, scenario)
-    for (let i = 0; i <= SAMPLES; i += 1) {
-      run.advance({ time: (i * RUN_DURATION) / SAMPLES, event: MAX_EVENTS })
-      yield { name: `${name} at ${run.now} ms`, run }
-    }
-  }
-}
-
 const listHighlightedKeys = ({
   current,
   unreachable = [],
@@ -69,55 +62,85 @@ const listHighlightedKeys = ({
   ...[notes, population, inputs, troubled].flatMap(Object.keys),
 ]
 
+function* checkHighlights(lab: AnyLab, run: AnyRun, name: string): Iterable<string> {
+  for (const { key, highlight } of lab.diagrams as readonly Diagram<Params, unknown>[]) {
+    const shown = highlight(run.world, run.params as never, run.now)
+    const known = listNodeKeys(lab, key)
+    for (const index of listHighlightedKeys(shown))
+      if (!known.includes(index)) yield `${key} highlights the unknown node ${index} in ${name}`
+    for (const text of Object.values(shown.notes ?? {}))
+      if (isIncomplete(text)) yield `${key} has the annotation “${text}” in ${name}`
+    const hasActiveState = shown.current.length > 0 || shown.population !== undefined
+    if (lab.partRegistry.diagrams[key]?.kind === 'machine' && !hasActiveState)
+      yield `${key} has no active state in ${name}`
+  }
+}
+
+function* checkTexts(lab: AnyLab, run: AnyRun, name: string): Iterable<string> {
+  const state = createRunState(lab, run)
+  const { text } = selectCaption(lab, state)
+  if (isIncomplete(text) || MISSING_NUMBER.test(text) || text.length > MAX_CAPTION_LENGTH)
+    yield `the caption of ${name} is “${text}”`
+  if (![1, 3].includes(text.split('**').length))
+    yield `the caption of ${name} has unbalanced or multiple bold spans: “${text}”`
+  const params = formatParams(lab.params as Params, run.params)
+  for (const [part, declared] of (lab.partRegistry.texts as readonly PartText[]).entries()) {
+    if (!state.count(part)) continue
+    const known = { ...params, ...formatPartValues(declared, run.tally.numbers, part * VALUES_PER_PART) }
+    const explanations = selectExplanations(lab.explanations ?? [], undefined, part)
+    const occurrence = state.latest(part)!
+    const [evidence] = explanations.flatMap((each) => each.evidence?.(occurrence, state) ?? [])
+    const texts = [declared.rule, declared.message].flatMap((template) =>
+      template ? [fillTemplate(template, known)] : [],
+    )
+    const since = explanations.flatMap((each) => each.followUpStats?.(occurrence, state) ?? []).flat()
+    const items = evidence ? [evidence.title, ...evidence.items.map(({ label }) => label)] : []
+    for (const text of [...texts, ...since, ...items])
+      if (isIncomplete(text)) yield `${lab.partRegistry.names[part]} has the text “${text}” in ${name}`
+    for (const { event } of evidence?.items ?? []) {
+      if (!(event >= 0 && event <= run.number))
+        yield `${lab.partRegistry.names[part]} has evidence from event ${event} in ${name}`
+    }
+  }
+}
+
+function* checkViews(lab: AnyLab, run: AnyRun, name: string, isCloned: boolean): Iterable<string> {
+  for (const { read } of (lab.views ?? []) as readonly View<Params, unknown>[]) {
+    const data = read(run.world, run.params as never, run.now)
+    if ((isCloned ? structuredClone(data) : data) === undefined) yield `a view is empty in ${name}`
+  }
+}
+
+/** Plays the sample scenarios once, and checks every diagram, caption and view at regular positions. */
+const checkPositions = oncePerLab((lab) => {
+  const found = { highlights: [] as string[], texts: [] as string[], views: [] as string[] }
+  for (const { name, scenario } of sampleScenarios(lab)) {
+    const run = startRun(lab, scenario)
+    for (let i = 0; i <= SAMPLES; i += 1) {
+      const before = run.position
+      run.advance({ time: (i * RUN_DURATION) / SAMPLES, event: MAX_EVENTS })
+      // A run that has used up its events stays where it is.
+      if (i > 0 && run.now === before.time && run.number === before.event) break
+      const where = `${name} at ${run.now} ms`
+      found.highlights.push(...checkHighlights(lab, run, where))
+      found.texts.push(...checkTexts(lab, run, where))
+      found.views.push(...checkViews(lab, run, where, i % SAMPLES_PER_CLONE === 0 || run.number === MAX_EVENTS))
+    }
+  }
+  return found
+})
+
 export const viewRules: readonly ContractRule[] = [
   {
     name: 'diagrams highlight only declared nodes, and a machine always has an active state',
     *violations({ lab }) {
-      for (const { name, run } of samplePositions(lab)) {
-        for (const { key, highlight } of lab.diagrams as readonly Diagram<Params, unknown>[]) {
-          const shown = highlight(run.world, run.params as never, run.now)
-          const known = listNodeKeys(lab, key)
-          for (const index of listHighlightedKeys(shown))
-            if (!known.includes(index)) yield `${key} highlights the unknown node ${index} in ${name}`
-          for (const text of Object.values(shown.notes ?? {}))
-            if (isIncomplete(text)) yield `${key} has the annotation “${text}” in ${name}`
-          const hasActiveState = shown.current.length > 0 || shown.population !== undefined
-          if (lab.partRegistry.diagrams[key]?.kind === 'machine' && !hasActiveState)
-            yield `${key} has no active state in ${name}`
-        }
-      }
+      yield* checkPositions(lab).highlights
     },
   },
   {
     name: 'captions, evidence and sentences are complete at every position',
     *violations({ lab }) {
-      for (const { name, run } of samplePositions(lab)) {
-        const state = createRunState(lab, run)
-        const { text } = selectCaption(lab, state)
-        if (isIncomplete(text) || MISSING_NUMBER.test(text) || text.length > MAX_CAPTION_LENGTH)
-          yield `the caption of ${name} is “${text}”`
-        if (![1, 3].includes(text.split('**').length))
-          yield `the caption of ${name} has unbalanced or multiple bold spans: “${text}”`
-        const params = formatParams(lab.params as Params, run.params)
-        for (const [part, declared] of (lab.partRegistry.texts as readonly PartText[]).entries()) {
-          if (!state.count(part)) continue
-          const known = { ...params, ...formatPartValues(declared, run.tally.numbers, part * VALUES_PER_PART) }
-          const explanations = selectExplanations(lab.explanations ?? [], undefined, part)
-          const occurrence = state.latest(part)!
-          const [evidence] = explanations.flatMap((each) => each.evidence?.(occurrence, state) ?? [])
-          const texts = [declared.rule, declared.message].flatMap((template) =>
-            template ? [fillTemplate(template, known)] : [],
-          )
-          const since = explanations.flatMap((each) => each.followUpStats?.(occurrence, state) ?? []).flat()
-          const items = evidence ? [evidence.title, ...evidence.items.map(({ label }) => label)] : []
-          for (const text of [...texts, ...since, ...items])
-            if (isIncomplete(text)) yield `${lab.partRegistry.names[part]} has the text “${text}” in ${name}`
-          for (const { event } of evidence?.items ?? []) {
-            if (!(event >= 0 && event <= run.number))
-              yield `${lab.partRegistry.names[part]} has evidence from event ${event} in ${name}`
-          }
-        }
-      }
+      yield* checkPositions(lab).texts
     },
   },
   {
@@ -164,12 +187,7 @@ export const viewRules: readonly ContractRule[] = [
           if (config.trim() === '' || /undefined|NaN|\[object/.test(config)) yield `${key} is incomplete in ${name}`
         }
       }
-      for (const { name, run } of samplePositions(lab)) {
-        for (const { read } of (lab.views ?? []) as readonly View<Params, unknown>[]) {
-          if (structuredClone(read(run.world, run.params as never, run.now)) === undefined)
-            yield `a view is empty in ${name}`
-        }
-      }
+      yield* checkPositions(lab).views
     },
   },
 ]
