@@ -3,7 +3,8 @@ import { describeTestSeed } from '../../src/tooling/test-seed.mjs'
 import { listTestFiles } from '../../src/tooling/tiers.mjs'
 import { runTool } from '../../src/tooling/tool.mjs'
 
-const drawsSamples = (file: string): boolean => /\/(sample|contract\/contract)\.ts'/.test(readFileSync(file, 'utf8'))
+const drawsSamples = (file: string): boolean =>
+  /\/(sample|contract\/contract|design-slot-contract)\.ts'/.test(readFileSync(file, 'utf8'))
 
 /** Runs every case of the test files that draw samples, or of those whose path contains one of the words. */
 export async function reportFamilies(words: readonly string[]): Promise<void> {

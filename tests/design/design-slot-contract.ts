@@ -12,10 +12,14 @@ import { withDesign } from '../../src/scenario/scenario.ts'
 import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { Session } from '../../src/worker/session.ts'
 import { runDesignTask } from '../course/check/runs.ts'
+import { sampleSize } from '../sample.ts'
 import { applyAllQuickFixes, designed, play } from './running.ts'
 
-/** Tests that every design slot must pass. Each solution runs in `draws` scenarios. */
-export function designSlotContract(lab: AnyLab, draws = 30, designSlot = lab.designSlot!): void {
+/** The scenarios in which each solution runs. They begin with those of the task's own check. */
+const DRAWS = sampleSize(DESIGN_SEEDS.length + 5, 30)
+
+/** Tests that every design slot must pass. */
+export function designSlotContract(lab: AnyLab, designSlot = lab.designSlot!): void {
   const { empty, exercise, install: labWith, question, reference, review, tasks, words } = designSlot
   let sought: AnyViolationSearch
   let until: number
@@ -81,7 +85,7 @@ export function designSlotContract(lab: AnyLab, draws = 30, designSlot = lab.des
   test.each(tasks.map((task, step) => [task.title, task, tasks[step - 1]?.solution ?? empty] as const))(
     '“%s” is passed by its solution, but not by the previous one or the blank design',
     (_, task, before) => {
-      expect(worlds(draws).filter(fails(task, task.solution, task.solvedWith))).toEqual([])
+      expect(worlds(DRAWS).filter(fails(task, task.solution, task.solvedWith))).toEqual([])
       for (const design of [before, empty]) expect(worlds(DESIGN_SEEDS.length).some(fails(task, design))).toBe(true)
     },
   )

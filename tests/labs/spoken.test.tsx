@@ -107,16 +107,15 @@ describe.each(labs)('$id', (lab) => {
   })
 
   test.each((lab.views ?? []).map(({ key }) => key))('the view %s tells what it draws', async (view) => {
-    const before = await hearView(lab, view, 2)
-    const during = await hearView(lab, view, 3.5)
     const after = await hearView(lab, view, 8)
     const plots = [...after.page.querySelectorAll('.plot, .lanes-view')]
     expect(after.text).not.toMatch(INCOMPLETE)
     expect(after.text).toMatch(/\w{3}/)
     for (const plot of plots) expect(plot.querySelector('.spoken')?.textContent).toMatch(/\d|no value/)
     // A fixed sentence is no alternative to a drawing that changes.
+    const before = await hearView(lab, view, 2)
     const isLive = before.data !== after.data
-    if (isLive) expect([during.text, after.text]).not.toEqual([before.text, before.text])
+    if (isLive && after.text === before.text) expect((await hearView(lab, view, 3.5)).text).not.toBe(before.text)
   })
 
   test('no two states of a diagram have one name', () => {

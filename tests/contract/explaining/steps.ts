@@ -1,3 +1,4 @@
+import { labOf } from '../../../src/contract/derive.ts'
 import {
   findOverviewTab,
   findTabDiagram,
@@ -10,18 +11,23 @@ import { listVisibleParts, type VisibleDiagram } from '../../../src/contract/dis
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { formatStepTitle, type Step } from '../../../src/contract/step.ts'
-import { listStepParts } from '../../../src/explain/step-parts.ts'
+import { runWithinBudget } from '../../../src/experiment/resumable.ts'
+import { describeStep } from '../../../src/explain/step.ts'
+import { listStepParts, trackStepParts } from '../../../src/explain/step-parts.ts'
 import type { Flow } from '../../../src/machine/flow.ts'
 import type { Machine } from '../../../src/machine/machine.ts'
 import type { Sequence } from '../../../src/machine/sequence.ts'
+import { simulationSetup, toInterventions } from '../../../src/scenario/run.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { UNBOUNDED } from '../../../src/sim/budget.ts'
+import { SeekableRun } from '../../../src/sim/seekable-run.ts'
 import type { Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { SEED, sampleSize } from '../../sample.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import { virtualTime } from '../play-session.ts'
 import type { ContractRule } from '../rule.ts'
-import { presetsOf, startRun } from '../running.ts'
+import { presetsOf } from '../running.ts'
 import { findFalseComparisons } from './comparisons.ts'
 import { ACTS_AT, linkTo, listGestureStories, listOptionStories, STORY_LENGTH } from './stories.ts'
 
@@ -38,28 +44,30 @@ const listViews = (lab: AnyLab, params: ParamValues): readonly VisibleDiagram[] 
 ]
 
 /** Returns a step of each arrow that occurs in a run, unless `seen` has counted it often enough. */
-export function* listSteps(lab: AnyLab, scenario: Scenario, until: number, seen = new Map<string, number>()) {
-  const run = startRun(lab, scenario)
-  const latest = new Map<number, number>()
-  run.observer = { onPart: (part) => void latest.set(part, run.number) }
-  run.advance({ time: until, event: MAX_EVENTS })
+export function* listSteps(named: AnyLab, scenario: Scenario, until: number, seen = new Map<string, number>()) {
+  const lab = labOf(named, scenario.params)
+  const run = new SeekableRun<unknown, unknown, unknown>(simulationSetup(lab, scenario), toInterventions(lab, scenario))
+  const { simulation } = run
+  run.seek({ time: until, event: MAX_EVENTS })
+  const { lastEvent } = simulation.tally
   const wanted = listViews(lab, scenario.params).flatMap((diagram) =>
     [...listStepParts(lab, scenario.params, diagram).final].flatMap((part) => {
       const key = `${part} ${diagram.compact}`
-      if (!latest.has(part) || (seen.get(key) ?? 0) >= RUNS_PER_ARROW) return []
+      if (!(lastEvent[part]! > 0) || (seen.get(key) ?? 0) >= RUNS_PER_ARROW) return []
       seen.set(key, (seen.get(key) ?? 0) + 1)
-      return [{ diagram, event: latest.get(part)! }]
+      return [{ diagram, event: lastEvent[part]! }]
     }),
   )
-  if (wanted.length === 0) return
-  const session = new Session([lab], () => 0)
-  session.handle({ id: 0, kind: 'open', scenario })
   // One step tells all the arrows that its event takes in a diagram.
   const steps = new Map(wanted.map((each) => [`${each.event} ${each.diagram.key} ${each.diagram.compact}`, each]))
   for (const { diagram, event } of [...steps.values()].sort((a, b) => a.event - b.event)) {
-    session.handle({ id: 0, kind: 'go', to: { time: Infinity, event }, jump: true, budget: Infinity })
-    const { step, params, highlight } = session.handle({ id: 0, kind: 'step', diagram })
-    if (step) yield { step, diagram, params, isShared: highlight[diagram.key]?.population !== undefined }
+    run.seek({ time: Infinity, event })
+    const step = runWithinBudget(
+      describeStep(lab, run, trackStepParts(lab, simulation, diagram)(simulation), UNBOUNDED),
+    )
+    const { now, params, world } = simulation
+    const shown = lab.diagrams.find(({ key }) => key === diagram.key)?.highlight(world, params as never, now)
+    if (step) yield { step, diagram, params: params as ParamValues, isShared: shown?.population !== undefined }
   }
 }
 

@@ -47,7 +47,7 @@ describe('client 1', () => {
   const violation = (design: string, fencing: string, runs: number) =>
     [...searchForViolation(lab, searches![1]!, { design, fencing }, 1, runs)].at(-1)?.found
 
-  designSlotContract(lab, 30, designSlot)
+  designSlotContract(lab, designSlot)
 
   test('a design selects its slot, and an unknown slot is an error', () => {
     expect([designSlot.empty, exercise].map((text) => designSlot.install(text).designSlot?.title)).toEqual([
