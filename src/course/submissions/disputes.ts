@@ -24,7 +24,7 @@ function indexTables(sources: readonly Source[], places: readonly Place[]) {
   const listed = new Set(listRead(sources.filter(isRoster)))
   const platforms = [...new Set(places.map(({ platform }) => platform))]
   const byId = new Map(platforms.map((each) => [each, groupBy(rows, (row) => idOf(each, row, listed.has(row)))]))
-  const cells = [...listed].flatMap((row) => [...(row.cells?.values() ?? [])].map((cell) => ({ row, cell })))
+  const cells = [...listed].flatMap((row) => [...row.cells!.values()].map((cell) => ({ row, cell })))
   const byCell = groupBy(cells, ({ cell }) => compactName(cell))
   return {
     findHolders: ({ platform, id }: Place): Rows => byId.get(platform)?.get(normalizeName(id)) ?? [],
@@ -37,8 +37,8 @@ function indexTables(sources: readonly Source[], places: readonly Place[]) {
 /** Whether a name says nothing against a row: it is a shorter or longer form, or either of them is anonymous. */
 function isCompatible(place: Place, row: Submission): boolean {
   const name = nameOf(place)
-  const isRowAnonymous = [place.id, ...(row.ids ?? [])].some((id) => isSameName(id, row.name))
-  const isFileAnonymous = [...(row.cells?.values() ?? [])].some((cell) => isSameName(cell, `${name} ${place.id}`))
+  const isRowAnonymous = [place.id, ...row.ids!].some((id) => isSameName(id, row.name))
+  const isFileAnonymous = [...row.cells!.values()].some((cell) => isSameName(cell, `${name} ${place.id}`))
   return isRowAnonymous || isFileAnonymous || isPartOfName(name, row.name)
 }
 

@@ -64,7 +64,7 @@ function describeUnlisted(person: Person, headings: ReadonlySet<string>): string
 /** Only a roster or an option can say whether rows with one ID and two names are one learner's. */
 function describeSharedIds({ personOf }: People, canUseName: boolean): readonly string[] {
   const groups = indexBy([...personOf.keys()], ({ submission, key, ids, isInRoster }) =>
-    key || !submission.cells || isInRoster ? [] : ids.length > 0 ? ids : (submission.ids ?? []).filter(Boolean),
+    key || !submission.cells || isInRoster ? [] : ids.length > 0 ? ids : submission.ids!.filter(Boolean),
   )
   return groups.flatMap(({ holders }) => {
     if (!differ(holders, ({ name }) => name) || holders.every((each) => isListed(personOf.get(each)!))) return []
@@ -83,7 +83,7 @@ function describeForced(mentions: readonly Mention[]): string {
   return `${introduce(mentions[0]!)} is joined by name with ${[...others].join(' and ')}, although their IDs differ.`
 }
 
-const disputeOf = ([first]: Person) => first?.submission.dispute
+const disputeOf = ([first]: Person) => first!.submission.dispute
 
 /** Puts everybody who may own a disputed file in doubt. */
 function addDisputes({ personOf }: People, doubts: Map<Person, Doubt>): void {
@@ -100,7 +100,7 @@ export function findDoubts(people: People, isByName: boolean) {
   const { personOf, refused, forced } = people
   const all = [...new Set(personOf.values())]
   const listings = all.flat().filter(({ isInRoster }) => isInRoster)
-  const headings = new Set(listings.flatMap(({ submission }) => [...(submission.cells?.keys() ?? [])]))
+  const headings = new Set(listings.flatMap(({ submission }) => [...submission.cells!.keys()]))
   const withNamesakes = refused.filter((group) => haveOtherIds(group) || areApartInDownload(group))
   // The option applies to the whole class, so it is named only if it cannot join another pair with different IDs.
   const canUseName = (own: readonly Person[]): boolean =>

@@ -43,7 +43,8 @@ export const isRoster = (source: Source): boolean =>
 function isPersonal(id: string, holders: readonly Mention[], isByName: boolean): boolean {
   if (!isByName && holders.some(({ submission }) => normalizeName(submission.id ?? '') === id)) return true
   const listed = holders.filter(({ isInRoster }) => isInRoster)
-  return !differ(listed.length > 0 ? listed : holders, ({ words }) => words)
+  // A name that identifies its learner is also the key, so it has no `words`.
+  return !differ(listed.length > 0 ? listed : holders, ({ words, key }) => words || (isByName && sortWords(key)))
 }
 
 export function listMentions(sources: readonly Source[], isByName: boolean): readonly Mention[] {

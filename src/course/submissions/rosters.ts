@@ -30,7 +30,7 @@ function hasIds(
     if (id !== '' && holders.some(({ name }) => name !== holders[0]!.name)) return false
     const spellings = files.get(id)?.spellings
     if (!spellings) continue
-    const isLogin = platform.hasTitleInId && holders[0]!.ids?.some((each) => normalizeName(each) === id)
+    const isLogin = platform.hasTitleInId && holders[0]!.ids!.some((each) => normalizeName(each) === id)
     if (spellings.some((spelling) => own.includes(spelling))) evidence += 1
     else if (spellings.some((spelling) => allSpellings.has(spelling))) evidence -= 1
     else if (isExpected || isLogin) evidence += 1

@@ -17,7 +17,7 @@ export function indexTeams(rosters: readonly (readonly Submission[])[]): (name: 
   return (name) => {
     const found = (byName.get(compactName(name)) ?? []).map(([, members]) => members)
     const lineUps = new Set(found.map((members) => `${members.map((member) => member.name).sort()}`))
-    return lineUps.size === 1 ? (found[0] ?? []) : []
+    return lineUps.size === 1 ? found[0]! : []
   }
 }
 

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { strToU8, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { listLinkNames, readClassList, readRecords, repeatsTask } from '../../../src/course/submissions/class-list.ts'
@@ -61,6 +62,13 @@ describe('a link', () => {
       `https://p.example/v3/__https://a.org/*${FRAGMENT.slice(1)}__;Iw!!Ab-c!dE$`,
     ],
     ['above a name', `${URL}\nAnn`],
+    ['in URL Defense 3 without its dollar sign', `https://p.example/v3/__https://a.org/${FRAGMENT}__;Iw!!Ab-c!dE`],
+    ['in URL Defense 2 without its end mark', 'https://p.example/v2/url?u=-23_lab-3Ftask-3D1.1-26answer-3D1.abc&d=Dw'],
+    ['in Safe Links without its end mark', `https://safe.example/?url=${encodeURIComponent(FRAGMENT)}&data=05`],
+    ['wrapped after a name', `Ann,${URL.replace('abc', 'a\nbc')}`],
+    ['wrapped before an escaped end', URL.replace('c&end', '\nc%26end')],
+    ['wrapped without its site', `${FRAGMENT.replace('abc', 'a\n >> bc')}&end  `],
+    ['wrapped with carriage returns alone', URL.replace('abc', 'a\rbc')],
   ])('is found %s', (_, text) => {
     const marked = markLinks(text)
     expect(marked.linksIn(marked.text)).toEqual([FRAGMENT])
@@ -78,6 +86,15 @@ describe('a link', () => {
     ['https://a.org/#/lab\n?answer=1.a&end', ['#/lab?answer=1.a'], '\n'],
     [`Ann\n${LONG}`, [], `Ann\n${LONG}`],
     ['Ann:http://a.org/#/lab?answer=1.a', ['#/lab?answer=1.a'], 'Ann:'],
+    ['https://a.org/#/lab?answer=1.a&end&x=\n\nabc=', ['#/lab?answer=1.a'], '\n\nabc='],
+    [`https://a.org/#/lab?answer=1.a\nhttp://b.org/${LONG}&end`, ['#/lab?answer=1.a'], `\nhttp://b.org/${LONG}&end`],
+    ['https://a.org/#/lab?answer=1.a\nb&end http://b.org', ['#/lab?answer=1.ab'], ' http://b.org\n'],
+    ['https://a.org/#/lab?answer=1.a&end\nAnn&end', ['#/lab?answer=1.a'], '\nAnn&end'],
+    [`https://a.org/#/lab?answer=1.a\n${LONG}  \n${LONG}`, [`#/lab?answer=1.a${LONG}${LONG}`], '\n\n'],
+    ['https://a.org/#/lab?answer=1.a\nb&end Ann > Bo', ['#/lab?answer=1.ab'], ' Ann > Bo\n'],
+    [`${URL} Ann\nx=1`, [FRAGMENT], ' Ann\nx=1'],
+    ['Ann:#/lab?answer=1.a \uE000', ['#/lab?answer=1.a'], ' '],
+    ['/lab?answer=1.a', ['/lab?answer=1.a'], ''],
   ])('in %j is joined with the right lines', (text, links, rest) => {
     const marked = markLinks(text)
     expect([marked.linksIn(marked.text), splitAtMarks(marked.text).join('')]).toEqual([links, rest])
@@ -90,6 +107,11 @@ describe('a link', () => {
     ['a.org?task=1', false],
     ['a.org/gossip?x=1', false],
     ['#1', false],
+    ['#/', false],
+    ['/a?b&c', true],
+    ['*/gossip?x=1', true],
+    ['a.org%23%2Fgossip', true],
+    ['a.org?x=1&task=a&answer=1', true],
   ])('%s is one: %s', (text, expected) => {
     expect(isLink(text)).toBe(expected)
   })
@@ -107,6 +129,13 @@ test.each([
   ['Ren=C3=A9 ?d=3D1', 'René ?d=1'],
   ['<td>A</td><td>B</td>', 'A\tB\t'],
   ['x=41=\ny', 'x=41=\ny'],
+  ['<td>A</td>  \n <th>B</th>', 'A\tB\t'],
+  ['<p>a</p><h2>b</h2><li>c</li>d<br/>e', 'a\n# b\nc\nd\ne'],
+  ['<!DOCTYPE html><div><b>a</b> <h>b<><1><span>c</span></div>', 'a b<><1>c\n'],
+  ['<a href="#/a">b</a> <meta content="0;URL=#/b?url=1">', ' #/a b  #/b?url=1 '],
+  ['{\\rtf1{\\f0 Arial;}{\\*\\b HYPERLINK "a"}\\fs24\\b b\\pard c\\\\d}', ' abc\\'],
+  ['&#x41;&#65;&#x2013;&#8211;&#;', 'AA––&#;'],
+  ['=C3=A9=C3=A9=G1 ?url=3D', 'éé=G1 ?url='],
 ])('%j is the plain text %j', (text, plain) => {
   expect(toPlainText(text)).toBe(plain)
 })
@@ -121,6 +150,19 @@ test.each([
   ['My class has a graph TD', [], false, 1],
   ['"stateDiagram",Ann', ['stateDiagram'], false, 1],
   ['Ann,"a remark"', [], false, 1],
+  ['graph BT', [UNFENCED], true, 1],
+  ['graph TB', [UNFENCED], true, 1],
+  ['graph TX\nclass A', [], false, 2],
+  ['[*]  --> Open', [UNFENCED], true, 1],
+  ['export  default  class {', [UNFENCED], true, 1],
+  ['export class A', [UNFENCED], true, 1],
+  ['class  A{', [UNFENCED], true, 1],
+  ['Ann;"stateDiagram\n""A"" --> ""Bc""";Bo', ['stateDiagram\n"A" --> "Bc"'], false, 2],
+  ['Ann,"stateDiagram\nA" x', [], false, 2],
+  ['Ann "stateDiagram\nA"', [], false, 2],
+  ['Ann,"graph TD\n#/lab"', ['#/lab'], false, 2],
+  ['```\ngraph TD\na ```\n  ~~~ end\nAnn', ['\ngraph TD\na ```\n'], true, 5],
+  ['a ```\ngraph TD', [UNFENCED], true, 2],
 ])('the designs in %j', (text, designs, hasOwnDesign, lines) => {
   const marked = markLinks(text)
   expect([marked.linksIn(marked.text), marked.hasOwnDesign, marked.text.split('\n').length]).toEqual([
@@ -156,6 +198,25 @@ describe('a list', () => {
     ],
     ['Ann Lee\nstateDiagram\n  Open\n%% note\n// note', '2 Ann Lee/1, 3 skipped, 4 skipped, 5 skipped'],
     ['  Ann Lee', '1 Ann Lee/0'],
+    ['>> 12)  Ann L1\n* Bo L1\nCy - Ray L1\nDi 1. Ray L1', '1 Ann/1, 2 Bo/1, 3 Cy - Ray/1, 4 Di 1. Ray/1'],
+    ['Ann [a](b) Lee L1\nB [](L1)\n [Cy](L1)', '1 Ann [a](b) Lee/1, 2 B/1, 3 Cy/1'],
+    ['(Ann) L1\n(Bo) Kay L1\nCy (Ray) L1\nLee;Di L1', '1 Ann/1, 2 (Bo) Kay/1, 3 Cy (Ray)/1, 4 Lee Di/1'],
+    [
+      'Link, Ann L1\nAnswer for Bo Kay L2\nTask AB L3\nTask ab L4',
+      '1 Link, Ann/1, 2 Link, Ann/1, 3 Link, Ann/1, 4 Link, Ann/1',
+    ],
+    ['Ann 1.2 Lee L1\nBo1.2 L1', '1 Ann 1.2 Lee/1, 2 Bo1.2/1'],
+    ['L1 L2 Ann\nL1 bo', '1 Ann/2, 2 Ann/1'],
+    ['Ann ann@a.org L1\nBo <bo@a.org> Kay L1', '1 Ann/1, 2 Bo  Kay/1'],
+    ['ann lee http://b.org\nbo kay https://b.org\ncy ray - ill', '1 ann lee/0, 2 bo kay/0, 3 cy ray/0'],
+    ['Ann Lee (Annie) was ill\n7', '1 Ann Lee (Annie) was ill/0, 2 7/0'],
+    ['I am ill.\n  Please see:  \nAnn was ill. Sorry\nBo Kay was ill.', '1 skipped, 2 skipped, 3 Ann/0, 4 Bo Kay/0'],
+    ['Ann #a\nname link list', '1 Ann #a/0, 2 name link list/0'],
+    ['Ann\nstateDiagram\n/* note\nBo %% Kay', '2 Ann/1, 3 skipped, 4 Bo %% Kay/0'],
+    ['Ann L1\nBo\nL1', '1 Ann/1, 3 Bo/1'],
+    ['Ann L1\nL2 EVE', '1 Ann/1, 2 /2'],
+    ['L1\nL2', '1 /1, 2 /1'],
+    ['# Class\nAnn\n# Late\nBo', '1 skipped, 2 Ann/0, 3 skipped, 4 Bo/0'],
   ])('%j is read as %s', (text, expected) => {
     expect(outline(readClassList(mark(text)))).toBe(expected)
   })
@@ -165,8 +226,31 @@ describe('a list', () => {
     ['Ann Lee, who was ill', [{ name: 'Ann Lee', details: 'who was ill' }]],
     ['Ann Lee - (Absent)', [{ name: 'Ann Lee', details: 'Absent' }]],
     ['L1\nL1', [{ variant: 'line 1' }, { variant: 'line 2' }]],
+    [
+      'L1\nL1\nAnn L2',
+      [{ variant: 'line 1' }, { variant: 'line 2' }, expect.not.objectContaining({ variant: 'line 3' })],
+    ],
+    ['Ann L1', [{ ids: [''], details: '' }]],
+    ['> Week 1:', [{ skipped: 'Week 1' }]],
   ])('%j keeps its details', (text, entries) => {
     expect(readClassList(mark(text))).toMatchObject(entries)
+  })
+
+  test.each([
+    [['A', '李 明', 'O’Neil', 'Ann B. Lee', 'Lee, Ann', 'Ann 2', 'Ann B2', 'Ann Lee-Kay', 'Zoe\u0308 Zoe\u0308'], true],
+    [['van', 'von', 'da', 'du', 'del', 'von der', 'la', 'bin', 'al'].map((particle) => `Ann ${particle} Lee`), true],
+    [
+      ['ann Lee', 'Ann lee', 'Ann van', 'Ann vin Lee', 'Ann do Lee', 'Ann des Lee', 'Ann! Lee', 'Ann Lee!', '2 Ann'],
+      false,
+    ],
+  ])('%j are written like names: %s', (texts, expected) => {
+    expect(texts.filter((text) => listLinkNames(mark(`${text} L1`)).areNames !== expected)).toEqual([])
+  })
+
+  test('or a record keeps 400 characters of a name', () => {
+    const name = 'A'.repeat(400)
+    expect(readClassList(mark(`${name}A L1`))).toMatchObject([{ name }])
+    expect(readRecords(mark(`Name:${name} a@a.org`))).toMatchObject([{ name, details: '' }])
   })
 
   test('without names may be one learner’s if no task is repeated', () => {
@@ -195,6 +279,7 @@ test.each([
   ['From: =?UTF-8?Q?Ren=C3=A9?= <r@a.org>\nL1\nFrom: Bo <b@a.org>', '1 r@a.org/1, 3 Bo/0', ['r@a.org', 'b@a.org']],
   ['From: Tutor\nFull name: Ann Lee\nL1', '2 Ann Lee/1', ['']],
   ['File name: a.txt\nSent From: home', undefined, undefined],
+  ['Name: Ann\nL1\nL2\nName: Bo\nL1', '1 Ann/2, 4 Bo/1', ['', '']],
 ])('the records in %j are %s', (text, expected, variants) => {
   const records = readRecords(mark(text))
   expect([outline(records), records?.map(({ variant }) => variant)]).toEqual([expected, variants])
@@ -235,6 +320,32 @@ describe('a table', () => {
     ['Lee, Ann L1\nKay, Bo L1', undefined],
     ['Ann,Bo\nCy,Di', undefined],
     ['Name,Link\nAnn L1', undefined],
+    ['Name,Link\nAnn,L1\n```csv\n-Bo,\nCy-,\n```Di Ray,', '2 Ann/1, 4 -Bo/0, 5 Cy-/0, 6 ```Di Ray/0'],
+    ['Name,Room,Link\nAnn,A,L1\n,Totals\nSubtotal,,\nBo #a,,', '2 Ann/1, 3 skipped, 4 Subtotal/0, 5 Bo #a/0'],
+    ['Room,Cognome,Nome,Nombres,Apellidos,Link\nA,a,b,c,d,L1', '2 a b c d/1'],
+    ['Room,Student,New student,File name,Link\nA,Ann,b,c,L1', '2 Ann/1'],
+    ['Name,Link name\nAnn,L1', '2 Ann/1'],
+    ['Who,Links\nAnn,L1', '1 skipped, 2 Ann/1'],
+    ['Bo,no link\nAnn,L1', '1 Bo/0, 2 Ann/1'],
+    ['Bo,answer soon\nAnn,L1', '1 Bo/0, 2 Ann/1'],
+    ['Bo,absent\nAnn,L1', '1 Bo/0, 2 Ann/1'],
+    ['When,Bo,\n10:12,Ann,L1', '1 Bo/0, 2 Ann/1'],
+    ['Name,Tutor\nName,Room,Link\nAnn,A,L1', '1 skipped, 3 Ann/1'],
+    ['Name,Room,Link\nName,Tutor\nAnn,A,L1', '2 Name/0, 3 Ann/1'],
+    ['Name,\nAnn,L1', '1 Name/0, 2 Ann/1'],
+    ['Ann,L1\nName,Link', '1 Ann/1, 2 Name/0'],
+    ['Bo,Username\nAnn,L1', '1 Bo/0, 2 Ann/1'],
+    ['Name,12,13\nAnn,14,15,L1', '1 Name/0, 2 Ann/1'],
+    ['Ann,L1\n,L1', undefined],
+    ['Ann,L1\nBo L1,L2', undefined],
+    ['Ann L1,x,L2', undefined],
+    ['Name,Link\nAnn\nBo', undefined],
+    ['Who,Link,Name\nA,<p>L1</p>,Ann', '2 Ann/1'],
+    ['Who,Link,Name\nA,"<p>L1</p>",Ann', '2 Ann/1'],
+    ['Name,Email,Link\n,a@a.org,L1', '2 a@a.org/1'],
+    ['Who,ID,Link\nAnn,12345,L1', '1 skipped, 2 Ann/1'],
+    ['Who,Link,Username\nAnn,L1,alee', '1 skipped, 2 Ann/1'],
+    ['Ann,x,L1\nBo,7,L1', '1 Ann/1, 2 Bo/1'],
   ])('%j is read as %s', (text, expected) => {
     expect(outline(read(text))).toBe(expected)
   })
@@ -263,8 +374,46 @@ describe('a table', () => {
     ['Name,Seat,Link\nAnn,7,L1', ['seat', 'room'], { key: '' }],
     ['First,Last,,Link\nAnn,Lee,x,L1', [], { hasSplitName: true, details: 'x', cells: new Map([['2', 'x']]) }],
     ['Name,Room,Link\nAnn,,L1', [], { cells: new Map([['name', 'Ann']]) }],
+    ['Room,Seat,Link\nA,7,L1', ['room', 'seat'], { key: 'A 7' }],
+    ['Room,Seat\nA,7', ['seat'], { name: '7', line: 2 }],
+    ['Name,Note,Comments,Remark,Remarks,Link\nAnn,a,b,c,d,L1', [], { variant: 'Ann' }],
+    ['Name,Comment,Notebook,Link\nAnn,a,b,L1', [], { variant: 'Ann b' }],
+    ['Name,Email,Link\nAnn,none,L1\nBo,b@a.org,L1', [], { id: '' }],
+    ['Name,Email,Link\nAnn,a@a.org,L1\nLee Ann,a@a.org,L1\nAnn Lee,a@a.org,L1\nBo,b@a.org,', [], { id: 'a@a.org' }],
+    ['Name,Own,Tutor,Link\nAnn,a@a.org,t@a.org,L1\nBo,b@a.org,t@a.org,L1', [], { id: 'a@a.org' }],
+    ['Name,Link\n,L1', [], { name: '', variant: 'line 2' }],
+    ['Name,Link,Room\nAnn,L1', [], { details: '', cells: new Map([['name', 'Ann']]) }],
+    ['First,Last,Link\nAnn,,L1', [], { name: 'Ann' }],
+    ['# Class,,\nName,Link\nAnn,L1', [], { skipped: '# Class', name: '', links: [] }],
   ])('%j with the chosen columns %j identifies its first learner', (text, chosen, entry) => {
     expect(read(text, ...chosen)?.[0]).toMatchObject(entry)
+  })
+
+  test.each([
+    ['an ID', ['a@b.c', 'ab@cd', '12345', 'ab#-1', '12-345', 'A-1234']],
+    ['a time or a score', ['at 1:05', '2026-10-05', '5.1.2026', '05/10/26 am', '10.25', '1.5']],
+    [
+      'other text',
+      ['1234', 'a b@cd', 'ab@c d', 'a@b@cd', 'abcde1', '1234a', 'a 1:5', 'a 5.1.26', '5.1/26', 'v 1.5', '1.5 a'],
+    ],
+  ])('takes for %s: %j', (kind, cells) => {
+    const kindOf = (cell: string): string => {
+      const { ids, variant } = read(`Name;Extra;Link\nAnn;${cell};L1`)![0]!
+      return ids!.includes(cell) ? 'an ID' : variant === 'Ann' ? 'a time or a score' : 'other text'
+    }
+    expect(cells.filter((cell) => kindOf(cell) !== kind)).toEqual([])
+  })
+
+  test.each([
+    [19, ['Ann']],
+    [20, ['Name', 'Ann']],
+  ])('below %i titles has the learners %j', (titles, names) => {
+    expect(read(`${'# a,\n'.repeat(titles)}Name,Link\nAnn,L1`)!.flatMap(({ name }) => name || [])).toEqual(names)
+  })
+
+  test('has 200 columns, and links beyond them', () => {
+    const [entry] = read(`Name,Link\nAnn${','.repeat(199)}a,b,L1`)!
+    expect([[...entry!.cells!.values()], entry!.variant, entry!.links.length]).toEqual([['Ann', 'a'], 'Ann a', 1])
   })
 })
 
@@ -273,6 +422,9 @@ test.each([
   ['René Roy (late)', 'Roy Rene', true, true],
   ['Ann B. Lee', 'Ann Lee', false, true],
   ['Ann Lee', 'Ann Kay', false, false],
+  ['(late)', 'Ann', false, false],
+  ['Ann (Annie) Lee', 'Ann Lee', false, true],
+  ['a b c d e f g h i j k', 'a b c d e f g h i j', true, true],
 ])('%s and %s are one name: %s, or one is a part of the other: %s', (one, other, isSame, isPart) => {
   expect([isSameName(one, other), isPartOfName(one, other), isPartOfName(other, one)]).toEqual([isSame, isPart, isPart])
 })
@@ -301,6 +453,9 @@ test.each([
   ['leeann_101_link.html', 'ID', { id: '101', ownPath: 'link.html' }],
   ['LATE_anon_Qx7Tb_9101_a.mmd', 'Anonymous ID', { id: 'anon_Qx7Tb', ownPath: 'a.mmd' }],
   ['anon_Qx7Tb_text.html', 'Anonymous ID', { id: 'anon_Qx7Tb' }],
+  ['7-8 - Ann - Kay - 5 Oct 2026 at 9.12 - a.mmd', 'UserId', { name: 'Ann', ownPath: ' - a.mmd' }],
+  ['/a//leeann_late_1_910_a.mmd', 'ID', { download: 'a', login: 'leeann' }],
+  ['anon_Qx7Tb_1_a.mmd', 'Anonymous ID', { ownPath: 'a.mmd' }],
 ])('%s is in a download whose IDs are under “%s”', (path, idHeading, place) => {
   expect(findPlace(path, 'Name: Ann Lee (alee) \nAssignment: Lab 1')).toMatchObject({
     ...place,
@@ -315,8 +470,24 @@ test.each([
   'leeann_101_link.html.txt',
   'My anon_Qx7Tb_9101_a.mmd',
   'Room 7001-88 - Ann Lee - Oct 5, 2026 1012 AM/a.mmd',
+  '7001-88 - Ann Lee - Oct 5, 26 1012 AM/a.mmd',
+  '7001-88 - Ann Lee - Oct 5, 2026 9/a.mmd',
+  'alee_attempt_2026-10-05-10-12-00.txt',
+  'Lab_alee_attempt_2026-10-05.txt',
+  'anon_Qx7T_9101_A.mmd/a',
+  'anon_Qx7Tb_a.mmd',
 ])('%s is in no download', (path) => {
   expect(findPlace(path, '')).toBeUndefined()
+})
+
+test.each([
+  ['Nom:Ann Lee (alee)', 'Ann Lee'],
+  ['Name:   Ann (Annie) Lee (alee)  \r\nDate: today', 'Ann (Annie) Lee'],
+  ['Hello\nName: Ann Lee (alee)', undefined],
+  ['Name: Ann Lee (alee) was here', undefined],
+  ['Name: Ann Lee (a lee)', undefined],
+])('Blackboard’s receipt %j has the name %s', (text, name) => {
+  expect(findPlace('Lab_alee_attempt_2026-10-05-10-12-00.txt', text)?.name).toBe(name)
 })
 
 test.each([
@@ -332,6 +503,10 @@ test.each([
 ])('%s may have %i bytes', (name, bytes, problem) => {
   expect(refuseBySize(name, bytes)).toBeUndefined()
   expect(refuseBySize(name, bytes + 1)).toEqual([{ name, problem: expect.stringContaining(problem) }])
+})
+
+test('a file that is no archive is read as it is', () => {
+  expect(readHandedInFile('a.txt', strToU8('é'))).toEqual([{ name: 'a.txt', text: 'é' }])
 })
 
 describe('a ZIP archive', () => {
@@ -367,6 +542,34 @@ describe('a ZIP archive', () => {
     expect(read(archive)).toEqual(paths.map((path) => `z.zip/${path} true`))
   })
 
+  test('has its directory found through a Zip64 end record', () => {
+    const plain = Buffer.from(zip(['a', 'b']))
+    const end = plain.length - 22
+    // The record of APPNOTE's section 4.3.14, its locator, and an ordinary end record whose fields all point to it.
+    const records = Buffer.alloc(56 + 20 + 22, 0xff)
+    records.writeBigUInt64LE(2n, 32)
+    records.writeBigUInt64LE(BigInt(plain.readUInt32LE(end + 16)), 48)
+    records.write('PK\x06\x07', 56)
+    records.writeBigUInt64LE(BigInt(end), 64)
+    records.write('PK\x05\x06', 76)
+    expect(read(Buffer.concat([plain.subarray(0, end), records]))).toEqual(['z.zip/a true', 'z.zip/b true'])
+  })
+
+  test('has an empty entry, and one of several chunks, read whole', () => {
+    const random = createHash('shake256', { outputLength: 17_000 }).digest('hex')
+    const archive = zipSync({ a: new Uint8Array(), b: strToU8(random) })
+    expect(readHandedInFile('z.zip', archive)).toMatchObject([{ text: '' }, { text: random }])
+  })
+
+  test.each([
+    [MAX_FILE_LENGTH + 1, 'longer than the limit'],
+    [MAX_ARCHIVE_BYTES, 'longer than the limit'],
+    [MAX_ARCHIVE_BYTES + 1, 'more than 200 MB'],
+  ])('with an entry of %i bytes is %s', (size, problem) => {
+    const archive = patch(zip(['a']), 24, ...new Uint8Array(Uint32Array.of(size).buffer))
+    expect(read(archive)).toEqual([expect.stringContaining(problem)])
+  })
+
   test('has its sizes read from a Zip64 field', () => {
     const sizes = new Uint8Array(BigUint64Array.of(100n, 100n).buffer)
     const archive = zip(['a'], { level: 0, extra: { 1: sizes } })
@@ -375,6 +578,8 @@ describe('a ZIP archive', () => {
 
   test.each([
     ['no files', zip(['.hidden']), 'no files'],
+    ['no entries', zip([]), 'no files'],
+    ['only zeros', new Uint8Array(40), 'damaged'],
     ['an empty folder', zip(['d/']), 'folder has no files'],
     ['no directory', strToU8('not an archive at all, but only text'), 'damaged'],
     ['a damaged directory', patch(zip(['a']), 3, 9), 'damaged'],
@@ -383,8 +588,6 @@ describe('a ZIP archive', () => {
     ['an entry that is larger than it declares', patch(zip(['a']), 24, 99), 'damaged'],
     ['an entry without data', patch(zip(['a']), 20, 0), 'damaged'],
     ['two entries with one path', patch(zip(['a', 'b']), 46, 'b'.charCodeAt(0)), 'same path'],
-    ['an entry of 34 MB', patch(zip(['a']), 27, 2), 'longer than the limit'],
-    ['an entry of 268 MB', patch(zip(['a']), 27, 16), 'more than 200 MB'],
   ])('with %s says so', (_, archive, problem) => {
     expect(read(archive)).toEqual([expect.stringContaining(problem)])
   })
