@@ -98,7 +98,7 @@ function insertKey<Config, State>(
   if (idle) keyed.idleEvictions += 1
   else keyed.activeEvictions += 1
   removeFromTable(keyed, oldest)
-  unlink(keyed, oldest)
+  unlinkOldest(keyed)
   lifecycle.reset(config, states[oldest] as State, now)
   return assignSlot(keyed, key, oldest)
 }
@@ -147,14 +147,11 @@ function moveToNewest(keyed: KeyedStore<unknown>, slot: number): void {
   keyed.newest = slot
 }
 
-function unlink(keyed: KeyedStore<unknown>, slot: number): void {
-  const { older, newer } = keyed
-  const before = older[slot] as number
-  const after = newer[slot] as number
-  if (before === NONE) keyed.oldest = after
-  else newer[before] = after
-  if (after === NONE) keyed.newest = before
-  else older[after] = before
+function unlinkOldest(keyed: KeyedStore<unknown>): void {
+  const after = keyed.newer[keyed.oldest] as number
+  keyed.oldest = after
+  if (after === NONE) keyed.newest = NONE
+  else keyed.older[after] = NONE
 }
 
 function append(keyed: KeyedStore<unknown>, slot: number): void {

@@ -70,8 +70,8 @@ export const tokenBucket: LimiterAlgorithm<TokenBucketConfig, TokenBucket> = {
 }
 
 /** Returns how many tokens may be reserved in advance: the refill during the maximum wait. */
-function creditOf({ capacity, longestWait, rate }: TokenBucketConfig): number {
-  return longestWait !== undefined && longestWait > 0 && rate > 0 && capacity >= 1 ? longestWait * rate : 0
+function creditOf({ capacity, longestWait = 0, rate }: TokenBucketConfig): number {
+  return longestWait > 0 && rate > 0 && capacity >= 1 ? longestWait * rate : 0
 }
 
 /**

@@ -7,6 +7,7 @@ import {
 } from '../../../src/engines/autoscaling/autoscaler.ts'
 import {
   advanceInstances,
+  countByPhase,
   crashInstance,
   createFleet,
   isFleetConsistent,
@@ -16,6 +17,7 @@ import { toPods } from '../../../src/engines/autoscaling/fleet-pods.ts'
 import {
   createForecast,
   type ForecastConfig,
+  forecastProposal,
   predictLoad,
   recordLoadSample,
 } from '../../../src/engines/autoscaling/forecast.ts'
@@ -23,7 +25,7 @@ import { aggregateReadings, createMetricHistory, recordReading } from '../../../
 import { defaultControllerFlags } from '../../../src/engines/autoscaling/hpa/spec.ts'
 import { defaultMatrixConfig } from '../../../src/engines/autoscaling/matrix.ts'
 import type { MetricReading } from '../../../src/engines/autoscaling/reading.ts'
-import { completeScalingAction, defaultScalerConfig, expireCooldown } from '../../../src/engines/autoscaling/scaler.ts'
+import { completeScalingAction, cooldownEnd, cooldownLeft, defaultScalerConfig, expireCooldown, isIgnoringMetrics, recordExternalDecision } from '../../../src/engines/autoscaling/scaler.ts'
 import {
   createAlarms,
   createTargetTrackingState,
@@ -127,6 +129,47 @@ test.each([
   expect(createDriver(rule, { floor }).evaluate(4, 0, { cpu: 0.1, memory: 0.1, rps }).desired).toBe(desired)
 })
 
+test.each<[keyof typeof rules, Partial<MetricReading>, string, string, number, number]>([
+  ['threshold', { cpu: 0.9 }, 'up', 'above', 0.9, 0.8],
+  ['threshold', { cpu: 0.8 }, 'hold', 'between', 0.8, 0.8],
+  ['threshold', { cpu: 0.2 }, 'down', 'below', 0.2, 0.3],
+  ['threshold', { cpu: NaN }, 'hold', 'noMetric', NaN, 0.8],
+  ['matrix', { cpu: 0.9, memory: 0.8, rps: 800 }, 'up', 'overloaded', 0.9, 0.8],
+  ['matrix', { cpu: 0.9, memory: 0.8, rps: 799 }, 'up', 'busy', 0.9, 0.8],
+  ['matrix', { cpu: 0.4, memory: 0.3, rps: 399 }, 'down', 'quiet', 0.4, 0.4],
+  ['matrix', { cpu: 0.4, memory: 0.3, rps: 400 }, 'hold', 'between', 0.4, 0.8],
+  ['matrix', { cpu: 0.2 }, 'down', 'idle', 0.2, 0.3],
+  ['matrix', { cpu: NaN }, 'hold', 'noMetric', NaN, NaN],
+  ['steps', { cpu: 0.7 }, 'up', 'above', 0.7, 0.7],
+  ['steps', { cpu: 0.5 }, 'hold', 'between', 0.5, 0.7],
+  ['steps', { cpu: 0.3 }, 'down', 'below', 0.3, 0.3],
+  ['steps', { cpu: NaN }, 'hold', 'noMetric', NaN, NaN],
+  ['tracking', { cpu: 0.6 }, 'up', 'above', 0.6, 0.5],
+  ['tracking', { cpu: 0.5 }, 'hold', 'between', 0.5, 0.5],
+  ['tracking', { cpu: 0.45 }, 'hold', 'between', 0.45, 0.5],
+  ['tracking', { cpu: 0.2 }, 'down', 'below', 0.2, 0.45],
+  ['tracking', { cpu: NaN }, 'hold', 'noMetric', NaN, 0.5],
+  ['forecast', { rps: 401 }, 'up', 'forecast', 401, 400],
+  ['forecast', { rps: 400 }, 'hold', 'forecast', 400, 400],
+  ['forecast', { rps: NaN }, 'hold', 'noMetric', NaN, NaN],
+  ['schedule', {}, 'up', 'schedule', 11, 4],
+])('the rule %s, at %j with 4 instances, proposes %s because of %s', (rule, reading, direction, reason, measured, bound) => {
+  expect(createDriver(rule).evaluate(4, 0, { ...BUSY, ...reading })).toMatchObject({
+    decision: { proposal: { direction, reason, measured, bound } },
+  })
+})
+
+test.each([
+  [false, 'forecast', 100],
+  [true, 'present', 200],
+])('a falling trend that covers the present (%s) is decided by the %s', (coversPresent, reason, measured) => {
+  const config = { ...forecast, lead: 1000, coversPresent }
+  const state = createForecast(config)
+  recordLoadSample(state, config, 300, 0)
+  recordLoadSample(state, config, 200, 1000)
+  expect(forecastProposal(state, config, 4, 1000)).toMatchObject({ reason, measured })
+})
+
 test('a missing request rate leaves the forecast as it was', () => {
   const { evaluate } = createDriver('forecast', { scaler: { ...defaultScalerConfig, cooldownUp: 0 } })
   evaluate(4, 0)
@@ -156,6 +199,33 @@ describe('the decision flowchart', () => {
     expect(driver.evaluate(4, 1300, at(0.5))).toMatchObject({ decision: { cooldownLeft: 0 } })
   })
 
+  test.each([
+    ['no action', 'decision', 0.5, 0, Infinity, 0, false],
+    ['an action in progress', 'completion', 0.9, 5000, Infinity, Infinity, true],
+    ['the last instant of a cooldown', 'decision', 0.9, 1000, LATER + 1000, 0, true],
+    ['a cooldown that has passed', 'decision', 0.9, 1001, LATER + 1000, -1, false],
+  ] as const)('ignores the metrics only while it cannot scale: %s', (_, cooldownFrom, cpu, elapsed, end, left, isIgnoring) => {
+    const config = { ...scaler, cooldownFrom, inCooldown: 'ignores' as const }
+    const { scaler: state, evaluate } = createDriver('threshold', { scaler: config })
+    evaluate(4, 0, at(cpu))
+    const now = LATER + elapsed
+    expect([cooldownEnd(state), cooldownLeft(state, now), isIgnoringMetrics(state, config, now)]).toEqual([end, left, isIgnoring])
+    expect(evaluate(5, elapsed, at(0.5))).toMatchObject({ decision: { outcome: isIgnoring ? 'ignored' : 'held' } })
+    expect(state.decisionTrail.edges[0]).toBe(isIgnoring ? 'ignores' : 'reads')
+  })
+
+  test.each([
+    ['decision', 5, 'expires 300'],
+    ['completion', 5, 'addedFreely 300'],
+    ['decision', 6, 'expires 300, exceeds 5 6, addedFreely'],
+    ['decision', 3, 'expires 300, underuses 5 3, removedFreely'],
+  ] as const)('ends a cooldown from the %s when the HPA decides on %i', (cooldownFrom, desired, steps) => {
+    const driver = createDriver('threshold', { scaler: { ...scaler, cooldownFrom } })
+    driver.evaluate(4, 0, at(0.9))
+    expectTrace(driver.scaler.trail, [[() => recordExternalDecision(driver.scaler, 5, desired, LATER + 300), undefined, steps]])
+    expect([driver.scaler.decisionTrail.count, driver.scaler.reversals]).toEqual([0, Number(desired < 5)])
+  })
+
   test('reports how long an action and its cooldown took', () => {
     const driver = createDriver('threshold', { scaler: { ...scaler, cooldownFrom: 'completion' } })
     expectTrace(driver.scaler.trail, [
@@ -179,6 +249,74 @@ test.each([
     high: { threshold: 0.7, steps: [{ from: 0, change }] },
   }
   expect(stepProposal(config, createAlarms(), 0.8, current, 0).wanted).toBe(wanted)
+})
+
+test.each([
+  [0.75, 0, 'between', 0.7],
+  [0.75, 1, 'onTheWay', 0.7],
+  [0.25, 0, 'between', 0.3],
+  [0.25, 1, 'noScaleIn', 0.3],
+])('an AWS alarm at %d that reaches no step, with %i warming up, holds because of %s', (metric, warming, reason, bound) => {
+  const steps = [{ from: 0.1, change: 1 }]
+  const config = { ...defaultStepConfig, high: { threshold: 0.7, steps }, low: { threshold: 0.3, steps } }
+  expect(stepProposal(config, createAlarms(), metric, 4, warming)).toMatchObject({ wanted: 4, reason, bound })
+})
+
+test.each([
+  [0.9, 'notYet above above'],
+  [0.1, 'notYet notYet below'],
+  [0.48, 'between between between'],
+])('AWS alarms that need 2 high or 3 low periods give, at %d, %s', (metric, reasons) => {
+  const periods = { periodsHigh: 2, periodsLow: 3 }
+  const alarms = createAlarms()
+  const state = createTargetTrackingState()
+  const repeat = (propose: () => { reason: string }): string => [1, 2, 3].map(() => propose().reason).join(' ')
+  expect(repeat(() => stepProposal({ ...defaultStepConfig, ...periods }, alarms, metric, 4, 0))).toBe(reasons)
+  expect(repeat(() => trackingProposal({ ...tracking, ...periods }, state, metric, 4, 0))).toBe(reasons)
+})
+
+test.each([
+  [2, 4, 299_999, 1, 'onTheWay', 2],
+  [2, 4, 300_000, 1, 'above', 4],
+  [2, 4, 299_999, 0.1, 'noScaleIn', 2],
+  [2, 4, 300_000, 0.1, 'below', 4],
+  [5, 4, 299_999, 0.1, 'noScaleIn', 4],
+  [5, 4, 300_000, 0.1, 'below', 4],
+])('target tracking, after going from %i to %i, at %i ms and %d says %s', (from, to, elapsed, metric, reason, before) => {
+  const state = createTargetTrackingState()
+  startTrackingCooldown(tracking, state, from, to, 1000)
+  expect(trackingProposal(tracking, state, metric, to, 1000 + elapsed).reason).toBe(reason)
+  // A further scale-out builds on the count from before the first one, until that cooldown ends.
+  startTrackingCooldown(tracking, state, to, 9, 1000 + elapsed)
+  expect(state.before).toBe(before)
+})
+
+test.each<[string, readonly (readonly [number, number])[], number, number]>([
+  ['the present load before its bucket has occurred', [[1000, 100], [2000, 300]], 2000, 300],
+  ['a neighbor’s load for a bucket that was skipped a season ago', [[0, 100], [2000, 300]], 3000, 100],
+  ['that also from exactly a season after the first sample', [[3500, 100], [4000, 200], [6000, 400], [7000, 900]], 2000, 300],
+  ['the present load if that bucket is more than a season ahead', [[1000, 100], [2000, 300]], 6000, 300],
+  ['the present load if no bucket has ended', [[500, 100], [900, 200]], 3600, 200],
+  ['the mean of a bucket’s samples', [[0, 100], [500, 200], [1000, 900]], 3000, 150],
+])('a season of 4 s predicts %s', (_, samples, lead, load) => {
+  const config = { ...forecast, method: 'season' as const, lead }
+  const state = createForecast(config)
+  for (const [at, sample] of samples) recordLoadSample(state, config, sample, at)
+  expect(predictLoad(state, config, samples.at(-1)![0])).toBe(load)
+})
+
+test.each([
+  [1000, [0, 1000]],
+  [1001, [1001]],
+])('a trend and a history of 1 s keep, at %i ms, the samples of %j', (now, times) => {
+  const config = { ...forecast, window: 1000 }
+  const state = createForecast(config)
+  const history = createMetricHistory()
+  for (const at of [0, now]) {
+    recordLoadSample(state, config, 1, at)
+    recordReading(history, BUSY, 1000, at)
+  }
+  expect([state.times, state.loads.length, history.times, history.readings.length]).toEqual([times, times.length, times, times.length])
 })
 
 test.each([
@@ -240,6 +378,24 @@ describe('a fleet', () => {
     expect(toPods(fleet, requests)[1]).toEqual({ ...pod, ready: true, readyChanged: 110 })
     scaleTo(fleet, config, 1, 300, rng)
     expect(toPods(fleet, requests)[1]).toEqual({ ...pod, deleted: true, ready: false, readyChanged: 300 })
+  })
+
+  test('numbers its instances in order, and counts them by phase', () => {
+    const fleet = createFleet(1, 0)
+    scaleTo(fleet, config, 3, 10, random())
+    expect(fleet.instances.map(({ id }) => id)).toEqual([0, 1, 2])
+    expect(countByPhase(fleet)).toEqual({ pending: 1, starting: 1, warming: 0, ready: 1, terminating: 0 })
+    expect([crashInstance(fleet, config, 9, 10, random()), crashInstance(fleet, config, 0, 10, random())]).toEqual([false, true])
+  })
+
+  test.each([
+    [{ startUpSpread: 0.5 }, 'starting', 85],
+    [{ startUp: 0 }, 'warming', 60],
+    [{ startUp: 0, warmUp: 0 }, 'ready', Infinity],
+  ])('with %j and a draw of 0.25 starts an instance that is %s until %d', (changes, phase, due) => {
+    const fleet = createFleet(0, 0)
+    scaleTo(fleet, { ...config, ...changes }, 1, 10, { uniform: () => 0.25, bernoulli: () => false, below: () => 0 })
+    expect(fleet.instances).toMatchObject([{ phase, due }])
   })
 
   test.each([

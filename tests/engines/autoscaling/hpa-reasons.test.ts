@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { createHpa, evaluateHpa } from '../../../src/engines/autoscaling/hpa/hpa.ts'
 import { groupPods } from '../../../src/engines/autoscaling/hpa/pods.ts'
 import { computeReplicasForMetric } from '../../../src/engines/autoscaling/hpa/replicas.ts'
-import { defaultControllerFlags as flags, type MetricSpec } from '../../../src/engines/autoscaling/hpa/spec.ts'
+import { defaultControllerFlags as flags, isWithinTolerance, type MetricSpec } from '../../../src/engines/autoscaling/hpa/spec.ts'
 import { formatSteps } from '../steps.ts'
-import { free, LATER, type PodOptions, podOf, pods, type Round, round, sampleOf, withRules } from './hpa-harness.ts'
+import { Controller, cpuTarget, free, LATER, type PodOptions, podOf, pods, type Round, round, sampleOf, withRules } from './hpa-harness.ts'
 
 const onePod = [{ type: 'Pods', value: 1, period: 15_000 }] as const
 const slow = withRules({ policies: onePod }, { policies: onePod, stabilization: 0 })
@@ -151,4 +151,60 @@ test('a running pod without a start time has no reliable CPU sample (groupPods)'
 
 test('a utilization is reported as a percentage of the request, with its target', () => {
   expect(round({ pods: pods(2, 80) }).metrics).toMatchObject([{ ofRequest: true, measured: 80, target: 50 }])
+})
+
+test.each([
+  [0, 1, 'disabled 1 1'],
+  [4, 5, 'outside 1 4 5, applies 1 4 5'],
+])('%i pods below a minimum of %i need no metric', (count, min, steps) => {
+  const hpa = createHpa()
+  expect(round({ pods: pods(count, 50), spec: { min }, hpa })).toMatchObject({ metrics: [], chosen: -1, recommended: NaN })
+  expect(formatSteps(hpa.trail)).toBe(steps)
+})
+
+test.each([
+  ['a limit outweighs the stabilization that came before it', [8, 9], 6, 'ScaleUpLimit'],
+  ['a recommendation above the window’s lowest is stabilized', [5, 6], 5, 'ScaleUpStabilized'],
+])('%s', (_, [first, second], desired, reason) => {
+  const hpa = new Controller(4, { behavior: withRules({ stabilization: 20_000, policies: onePod }) })
+  hpa.ask(4, 0)
+  hpa.ask(first!, 20_000)
+  expect(hpa.ask(second!, 35_000)).toMatchObject({ desired, reason })
+})
+
+const PENDING: PodOptions = { is: 'pending' }
+
+test.each<[string, PodOptions[], number, string, number, number]>([
+  ['an unmeasured pod is idle on the way up', [...pods(3, 100), {}], 4, 'ratio', 1.5, 4],
+  ['and busy on the way down', [...pods(3, 10), {}], 4, 'ratio', 0.64, 4],
+  ['and left out at the target', [...pods(3, 50), {}, PENDING], 5, 'filledWithinTolerance', 1, 3],
+  ['a pending pod is left out at the target', [...pods(3, 50), PENDING], 4, 'withinTolerance', 1, 3],
+  ['and on the way down, also beside an unmeasured one', [...pods(3, 10), {}, PENDING], 5, 'ratio', 0.64, 4],
+  ['a low ratio does not raise the count', [...pods(3, 10), {}], 2, 'countTurns', 0.64, 4],
+  ['but may keep it', [...pods(3, 10), {}], 3, 'ratio', 0.64, 4],
+  ['and so may a high one', [...pods(3, 100), {}], 6, 'ratio', 1.5, 4],
+])('%s', (_, running, current, reason, adjustedRatio, counted) => {
+  expect(round({ pods: running, current }).metrics).toMatchObject([{ reason, adjustedRatio, counted }])
+})
+
+const perPod = { kind: 'perPod', samples: [sampleOf({ cpu: 20 }), sampleOf({ cpu: 20 }), undefined] } as const
+const average = { kind: 'averageValue', value: 800 } as const
+
+test.each<[MetricSpec, typeof perPod | ReturnType<typeof whole>, object]>([
+  [{ kind: 'pods', name: 'cpu', value: 800 }, perPod, { ofRequest: false, measured: 200, target: 800, adjustedRatio: 0.5, ready: 2 }],
+  [{ kind: 'resource', name: 'cpu', target: average }, perPod, { ofRequest: false, adjustedRatio: 0.625, ready: 1, unready: 1 }],
+  [{ kind: 'resource', name: 'memory', target: { kind: 'utilization', percent: 80 } }, perPod, { measured: 20, ready: 2 }],
+  [{ kind: 'object', name: 'a', target: average }, whole(4800), { replicas: 6, ratio: 2, counted: 3 }],
+  [queue('value'), whole(1000), { reason: 'withinTolerance', replicas: 4 }],
+  [queue('value'), perPod, { reason: 'failed', replicas: 4, ofRequest: false, counted: 0 }],
+  [cpuTarget(50), whole(1000), { reason: 'failed' }],
+])('the metric %j reads its own kind of measurement', (spec, measurement, proposal) => {
+  const running = [podOf({}), podOf({ is: 'unready' }), podOf({})]
+  const context = { current: 4, existing: 3, pods: running, tolerances: { up: 0.1, down: 0.1 }, flags, now: LATER }
+  expect(computeReplicasForMetric(spec, measurement, context)).toMatchObject(proposal)
+})
+
+test.each(['compared', 'subtracted'] as const)('each direction has its own tolerance if the band is %s', (band) => {
+  const within = [0.49, 0.5, 1.25, 1.26].map((ratio) => isWithinTolerance(ratio, { up: 0.25, down: 0.5 }, band))
+  expect(within).toEqual([false, true, true, false])
 })

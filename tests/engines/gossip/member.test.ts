@@ -70,6 +70,39 @@ test('every edge is reachable by some state change', () => {
   expect([...taken].sort()).toEqual([...memberMachine.partNames].sort())
 })
 
+test.each<[number, number, boolean, string]>([
+  [ALIVE, SUSPECT, false, 'quiets'],
+  [ALIVE, DEAD, false, 'quiets expires'],
+  [ALIVE, DEAD, true, 'convicts'],
+  [SUSPECT, DEAD, true, 'expires'],
+])('an observer’s own timer from state %i to %i, with phi %s, takes the edges %s', (before, after, phi, edges) => {
+  expect(getHeartbeatEdges(before, after, true, phi).join(' ')).toBe(edges)
+})
+
+test.each([
+  [ALIVE, 'drops'],
+  [SUSPECT, 'confirms'],
+])('a death from state %i is “%s” if the observer declares it, and “condemns” if it is told', (before, edge) => {
+  expect([true, false].flatMap((own) => getSwimEdges(before, DEAD, own))).toEqual([edge, 'condemns'])
+})
+
+test.each(memberMachine.partKeys)('the edge %s records the member, the observer and every value of its texts', (key) => {
+  const { numbers = [], rule = '', message = '', reason = '' } = memberMachine.partText(key)
+  const used = [...`${rule} ${message} ${reason}`.matchAll(/\{(\w+)\}/g)].map(([, name]) => name)
+  expect(numbers.slice(0, 2)).toEqual(['member', 'observer'])
+  // The threshold is a parameter of the lab.
+  expect([...numbers.map((each) => each.split(':')[0]), 'phiThreshold']).toEqual(expect.arrayContaining(used))
+})
+
+test.each([
+  ['fine', 'refutes beats rejoins joins'],
+  ['suspect', 'suspects accuses quiets'],
+  ['failed', 'confirms condemns drops expires convicts'],
+  ['idle', 'leaves forgets'],
+])('the tone %s marks the edges %s', (tone, edges) => {
+  expect(memberMachine.partNames.filter((_, at) => memberMachine.partText(memberMachine.partKeys[at]!).tone === tone).join(' ')).toBe(edges)
+})
+
 /** Follows a sequence of edges and returns the final state. */
 const arrival = (from: number, edges: readonly MemberEdge[]): string =>
   edges.reduce<string>((state, edge) => memberMachine.next(state as never, edge), nameOf(from))

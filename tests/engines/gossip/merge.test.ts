@@ -182,3 +182,14 @@ test('the incarnation rule is not associative, because a stale dead entry discar
   expect(combine(combine(alive, dead), suspect)).toEqual(suspect)
   expect(combine(alive, combine(dead, suspect))).toEqual(alive)
 })
+
+test.each([
+  [deadAsSuspect, 'dead 2', 'suspect 2', 'suspected'],
+  [deadAsSuspect, 'left 2', 'left 2', 'onlyRemote'],
+  [{ ...deadAsSuspect, rule: 'document' } as const, 'dead 2', 'dead 2', 'onlyRemote'],
+])('under %j, a new member that is %s becomes %s', (config, remote, merged, reason) => {
+  expect(mergeTables(table({ B: 'alive 1' }), table({ A: remote }), config)).toMatchObject([
+    { member: 'A', merged: entry(merged), reason },
+    { member: 'B', reason: 'onlyLocal' },
+  ])
+})

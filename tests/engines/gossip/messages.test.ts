@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { deliverMessage } from '../../../src/engines/gossip/delivery.ts'
 import { crashNode, joinCluster, leaveCluster, startNode } from '../../../src/engines/gossip/lifecycle.ts'
-import { DEAD, encodeBelief, type MemberState, memberStates, SUSPECT } from '../../../src/engines/gossip/member.ts'
+import { ALIVE, DEAD, encodeBelief, type MemberState, memberStates, SUSPECT } from '../../../src/engines/gossip/member.ts'
 import {
   allocateMessage,
   appendUpdate,
@@ -13,6 +13,7 @@ import {
 import {
   clearOutbox,
   createOutbox,
+  PROBE_TIMER,
   queueMessage,
   queueTimer,
   recordChange,
@@ -25,9 +26,9 @@ import {
 } from '../../../src/engines/gossip/protocol.ts'
 import { reapDeadMembers } from '../../../src/engines/gossip/reaping.ts'
 import { closeRelay, createRelays, openRelay, recordRelayAck } from '../../../src/engines/gossip/relay.ts'
-import { createSwim, informedRatio, viewOf } from '../../../src/engines/gossip/swim.ts'
+import { createSwim, informedRatio, promoteToBaseView, viewOf } from '../../../src/engines/gossip/swim.ts'
 import { type SwimConfig, swimProfiles } from '../../../src/engines/gossip/swim-config.ts'
-import { nextTarget, selectedMembers, selectReconnectTargets } from '../../../src/engines/gossip/target.ts'
+import { nextTarget, randomTarget, selectedMembers, selectGossipTargets, selectIndirectProbers, selectReconnectTargets } from '../../../src/engines/gossip/target.ts'
 import { mergeUpdate } from '../../../src/engines/gossip/updates.ts'
 import type { Rng } from '../../../src/engines/rng.ts'
 import { exp, log } from '../../../src/sim/exact.ts'
@@ -88,6 +89,7 @@ function createDriver(members: number, changes: Partial<SwimConfig> = {}, nodes 
     leave: (node, now, rng) => leaveCluster(swim, config, math, node, now, rng),
     reap: (node, now) => reapDeadMembers(swim, config, node, now),
     learn: (node, now, _, member, state, incarnation) => merge(node, Number(member), state!, Number(incarnation), now),
+    promote: (member) => promoteToBaseView(swim, member),
     dial: (node, _, __, partner) => sendMessage(swim, config, PUSH_PULL, node, Number(partner), 0, 0, 0),
   }
 
@@ -268,6 +270,162 @@ test.each([
   run('dial 0 1', 0)
   for (const [index, event] of events.entries()) run(event, 40_000 * index)
   expect(run('sync 0>1', 90_000).split(', ')[0]).toBe(effects)
+})
+
+test.each<[string, Partial<SwimConfig>, string, string]>([
+  ['dead 1', {}, 'suspect 1', 'suspicion 1 at 4100'],
+  ['suspect 1', {}, 'suspect 1', 'suspicion 1 at 4100'],
+  ['left 1', {}, 'left 1', ''],
+  ['dead 1', { remoteDead: 'dead' }, 'dead 1', ''],
+])('a sync passes on that a member is %s, under %j, as %s', (news, changes, seen, timer) => {
+  const { swim, run } = createDriver(3, changes)
+  for (const event of ['dial 0 1', `learn 0 2 ${news}`]) run(event, 0)
+  expect(run('sync 0>1', 100)).toBe([`1 sees 2 ${seen}`, timer].filter(Boolean).join(', '))
+  expect(swim.out.accuser[0]).toBe(0)
+})
+
+test.each([
+  ['the receiver’s news', 'learn 1 2 alive 1', 0, '0 sees 2 alive 1'],
+  ['no news of that very instant', 'learn 0 2 alive 1', 100, ''],
+  ['no such news of the receiver either', 'learn 1 2 alive 1', 100, ''],
+])('a sync passes on %s', (_, event, time, effects) => {
+  const { run } = createDriver(3)
+  run('dial 0 1', 0)
+  run(event, time)
+  expect(run('sync 0>1', 100)).toBe(effects)
+})
+
+test.each([
+  [30_000, 'dead 0', ''],
+  [30_000, 'alive 0', '0 sees 3 alive 0'],
+  [0, 'dead 0', '0 sees 3 dead 0'],
+])('with a retention of %i ms, the news that an unknown member is %s has the effect “%s”', (forgetAfter, news, effects) => {
+  expect(createDriver(3, { forgetAfter }, 4).run(`learn 0 3 ${news}`, 0)).toBe(effects)
+})
+
+test('a suspicion reports how long it has left, which each new accuser shortens until two have confirmed it', () => {
+  const { config, swim } = createDriver(6)
+  const { out } = swim
+  const reports = [0, 0, 2, 3, 4].map((accuser, index) => {
+    clearOutbox(out)
+    mergeUpdate(swim, config, 0, 1, encodeBelief(SUSPECT, 0), accuser, 1000 * index)
+    return out.changes === 0 ? [] : [out.confirmations[0], out.remaining[0], out.due[0]]
+  })
+  // The timeout falls from 24 s to 4 s with log(confirmations + 1) ÷ log 3.
+  expect(reports).toEqual([[0, 24_000, 24_000], [], [1, 9381, 11_381], [2, 1000, 4000], []])
+})
+
+test.each([
+  ['random', 4],
+  ['roundRobin', 3],
+] as const)('in %s order, one of 4 members is reaped only when a round ends, at probe %i', (probeOrder, first) => {
+  const { config, swim, run } = createDriver(4, { probeOrder, forgetAfter: 1 })
+  const rng = createCountingRng()
+  run('learn 0 3 dead 0', 0)
+  // The first probe comes too early to reap, and every probe is acknowledged.
+  const views = [0, 1000, 2000, 3000].map((now) => {
+    swim.acked[0] = 1
+    handleTimer(swim, config, PROBE_TIMER, 0, -1, 0, now, rng)
+    return named(viewOf(swim, 0, 3))
+  })
+  expect([views.indexOf('unknown') + 1, swim.probe[0]]).toEqual([first, 4])
+})
+
+describe('the choice of members', () => {
+  const chosen = (count: number): number[] => [...selectedMembers.slice(0, count)]
+
+  test.each([
+    [2, 0, [1, 2]],
+    [9, 30_000, [1, 2, 3]],
+    [9, 30_001, [1, 3]],
+  ])('gossips to %i of a live, a dead, a suspect and a departed member at %i ms: %j', (wanted, now, targets) => {
+    const { config, swim, run } = createDriver(5)
+    for (const news of ['2 dead', '3 suspect', '4 left']) run(`learn 0 ${news} 0`, 0)
+    expect(chosen(selectGossipTargets(swim, config, 0, wanted, now, createCountingRng()))).toEqual(targets)
+    expect(chosen(selectGossipTargets(swim, { ...config, gossipToDead: 0 }, 0, 9, 0, createCountingRng()))).toEqual([1, 3])
+  })
+
+  test.each([
+    [1, 0],
+    [20, 16],
+  ])('in a cluster of %i finds at most %i', (members, count) => {
+    const { config, swim } = createDriver(members)
+    const rng = createCountingRng()
+    expect([selectGossipTargets(swim, config, 0, 18, 0, rng), selectIndirectProbers(swim, 0, 1, 18, rng)]).toEqual([count, count])
+  })
+
+  test.each([
+    [1, 1, 0],
+    [10, 10, 64],
+    [3, 101, 450],
+  ])('among %i members with %i IDs gives up after %i draws', (members, nodes, draws) => {
+    const { config, swim } = createDriver(members, {}, nodes)
+    for (let member = 1; member < members; member += 1) markSuspectOrDead(swim, config, 0, member, DEAD, 0)
+    let count = 0
+    const rng = { ...createCountingRng(), below: (limit: number) => count++ % limit }
+    expect([randomTarget(swim, 0, ALIVE, rng), count]).toEqual([-1, draws])
+    expect([selectGossipTargets(swim, config, 0, 1, 60_000, rng), count]).toEqual([0, 2 * draws])
+  })
+
+  test('in round robin probes each member once per pass, and shuffles only between passes', () => {
+    const { config, swim } = createDriver(4, { probeOrder: 'roundRobin' })
+    const rng = createCountingRng()
+    for (const seed of [0, 1, 2]) {
+      const pass = [1, 2, 3].map(() => nextTarget(swim, config, 0, rng))
+      expect([pass.toSorted(), swim.order[0]]).toEqual([[1, 2, 3], seed])
+    }
+  })
+
+  test('to reconnect to counts the deaths that all nodes share, but not the node’s own', () => {
+    const { swim, run } = createDriver(4)
+    for (const event of ['crash 3', ...[0, 1, 2].map((node) => `learn ${node} 3 dead 0`), 'promote 3']) run(event, 0)
+    const reconnect = (node: number, draw: number) => chosen(selectReconnectTargets(swim, node, 1, createCountingRng(draw)))
+    expect([swim.dead, reconnect(0, 0.33), reconnect(0, 0.34), reconnect(3, 0)]).toEqual([1, [3], [], []])
+    run('learn 0 3 alive 1', 0)
+    expect(reconnect(0, 0)).toEqual([])
+  })
+})
+
+test.each([
+  ['two of three nodes know of a death', '0 dead 0, 1 dead 0', 'alive 0'],
+  ['all know of it', '0 dead 0, 1 dead 0, 2 dead 0', 'dead 0'],
+  ['all know, and one has restarted', '0 dead 0, 1 dead 0, 2 dead 0, 0 crash, 0 join, 0 dead 0', 'dead 0'],
+  ['all know of it at a later incarnation', '0 dead 1, 1 dead 1, 2 dead 1', 'dead 1'],
+  ['they disagree on its incarnation', '0 dead 1, 1 dead 0, 2 dead 1', 'alive 0'],
+  ['the last to hear has the latest incarnation', '0 dead 0, 1 dead 0, 2 dead 1', 'alive 0'],
+])('if %s, a new node starts with the view %s', (_, events, view) => {
+  const { swim, run } = createDriver(4, {}, 5)
+  run('crash 3', 0)
+  for (const event of events.split(', ')) {
+    const [node, verb, incarnation] = event.split(' ')
+    run(incarnation ? `learn ${node} 3 ${verb} ${incarnation}` : `${verb} ${node}`, 0)
+  }
+  for (const event of ['promote 3', 'join 4']) run(event, 0)
+  expect(named(viewOf(swim, 4, 3))).toBe(view)
+})
+
+test.each([
+  [127, '0 sees 130 unknown'],
+  [128, ''],
+])('a node with %i updates reaps a death that all nodes share: “%s”', (count, effects) => {
+  const { swim, run } = createDriver(2, {}, 131)
+  for (const event of ['learn 1 130 alive 0', 'learn 1 130 dead 0', 'crash 0', 'promote 130', 'join 0']) run(event, 0)
+  for (let member = 2; member < 2 + count; member += 1) run(`learn 0 ${member} alive 0`, 0)
+  expect([swim.updates.length[0], run('reap 0', 30_000), run('reap 0', 30_001)]).toEqual([count, '', effects])
+})
+
+test('a node that is leaving does not reap itself', () => {
+  const { run } = createDriver(2)
+  run('leave 0', 0)
+  expect(run('reap 0', 40_000)).toBe('')
+})
+
+test.each([
+  [100, 128],
+  [4000, 100],
+  [20_000, 32],
+])('each of %i nodes may hold %i updates', (nodes, limit) => {
+  expect(createDriver(2, {}, nodes).swim.updateLimit).toBe(limit)
 })
 
 describe('what three nodes know about member 3, which has crashed', () => {

@@ -50,7 +50,7 @@ describe('limits and timeouts as memberlist computes them', () => {
   })
 
   test('multiplier − 2 confirmations are needed, or none in a small cluster', () => {
-    expect([2, 3, 4, 6, 12].map((multiplier) => neededConfirmations(multiplier, 100, 5))).toEqual([0, 1, 2, 4, 5])
+    expect([1, 2, 3, 4, 6, 12].map((multiplier) => neededConfirmations(multiplier, 100, 5))).toEqual([0, 0, 1, 2, 4, 5])
     expect([2, 3, 4, 5].map((members) => neededConfirmations(4, members, 5))).toEqual([0, 0, 2, 2])
   })
 

@@ -91,6 +91,35 @@ test.each([atomic, referenceWindow(3, 10)])('a window whose order is $order fail
   expect(decision).toMatchObject({ allowed: false, reason: 'fault' })
 })
 
+test.each([
+  [9, 3],
+  [11, 2],
+])('another key at %d of a shared window starts empty, and reuses only a key that has expired', (now, keys) => {
+  const gateway = shared(atomic)
+  gateway.at(1)
+  gateway.at(8, 0, 1, 2)
+  expect([gateway.at(now, 0, 1, 3).remaining, gateway.server.sets.states.length]).toEqual([2, keys])
+})
+
+test('a TTL that the server rejects fails the request, and leaves its key without one', () => {
+  const gateway = shared({ ...atomic, ttl: 'refused' })
+  const begun = gateway.begin(1)
+  expect([begun.reported.reason, begun.next, gateway.server.sets.states[0]!.expires]).toEqual(['fault', 'none', Infinity])
+})
+
+test.each([
+  [4, 8],
+  [3, 16],
+])('a full sorted set of 8 without its first %i members makes room in %i slots', (removed, slots) => {
+  const set = createSortedSet()
+  for (let score = 0; score < 8; score += 1) addMember(set, score, score)
+  removeRange(set, -Infinity, removed - 1)
+  expect([set.head, set.scores.length]).toEqual([removed, 8])
+  addMember(set, 6.5, 9)
+  expect([set.head, set.scores.length, set.members.length]).toEqual([0, slots, slots])
+  expect([...set.members.slice(set.count - 3, set.count)]).toEqual([6, 9, 7])
+})
+
 describe('a sorted set with the scores 1, 2, 2 and 3', () => {
   function createSet() {
     const set = createSortedSet()

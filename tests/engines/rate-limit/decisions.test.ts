@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { createDecision, type RateLimitDecision } from '../../../src/engines/rate-limit/decision.ts'
+import { createKeyedStore } from '../../../src/engines/rate-limit/keyed-store.ts'
 import { algorithmOf, type LimiterConfig } from '../../../src/engines/rate-limit/limiter.ts'
-import { waitForTokens } from '../../../src/engines/rate-limit/token-bucket.ts'
+import { reconfigureKeys, tryAcquireForKey } from '../../../src/engines/rate-limit/per-key.ts'
+import { type TokenBucketConfig, waitForTokens } from '../../../src/engines/rate-limit/token-bucket.ts'
 import { limiter } from './samples.ts'
 
 /** The times of earlier requests, the time and cost of one more, and its reason, remaining quota, retry and reset time. */
@@ -60,6 +62,18 @@ for (const config of [bucket, meter]) {
   ])
 }
 
+testDecisions({ ...bucket, longestWait: 1 }, [
+  [[1, 1, 1, 1], 1, 2, 'none', 0, 0, 3],
+  [[1, 1, 1, 1], 1, 3, 'limit', 2, 0.5, 2],
+  [[], 1, 5, 'cost', 6, Infinity, 0],
+  // A rejected request leaves the bucket's clock where it was.
+  [[9, 9, 9, 9, 9, 9], 5, 1, 'limit', 0, 4.5, 3],
+])
+testDecisions({ ...bucket, longestWait: Infinity, rate: 0 }, [[[1, 1, 1, 1], 1, 1, 'limit', 0, Infinity, Infinity]])
+testDecisions({ ...bucket, longestWait: 1, capacity: 1 }, [[[1], 1, 1, 'none', 1, 0, 1]])
+testDecisions({ ...bucket, longestWait: 1, capacity: 0.5 }, [[[], 1, 0.5, 'none', 0, 0, 0.25]])
+testDecisions({ ...bucket, rate: Infinity }, [[[1, 1, 1, 1], 1, 9, 'none', Infinity, 0, 0]])
+
 testDecisions({ ...cell, rate: 0 }, [
   [[], 1, 4, 'limit', 0, Infinity, 0],
   [[], 1, 5, 'cost', 0, Infinity, 0],
@@ -109,6 +123,8 @@ testDecisions(fromFirst, [
 ])
 
 const FULL = [12, 12, 12, 12]
+
+testDecisions({ ...log, edge: 'closed' }, [[[12, 14, 15], 22, 1, 'limit', 0, 0, 3]])
 
 testDecisions(counter, [
   [[], 12, 1, 'none', 3, 0, 18],
@@ -196,6 +212,58 @@ test.each([bucket, meter, cell, queue, log, fixed, fromFirst, counter, naiveBuck
 )
 
 test.each([
+  [bucket, { tokens: 4, last: 12 }],
+  [meter, { level: 0, last: 12 }],
+  [cell, { due: 12, last: 12 }],
+  [queue, { free: 12, release: 12, last: 12 }],
+  [fixed, { start: 10, count: 0 }],
+  [fromFirst, { start: 12, count: 0 }],
+  [counter, { index: 1, current: 0, previous: 0 }],
+  [naiveLeaky, { lastLeak: 12 }],
+])('a key of %j that is new or reused at 12 is %j', (config, state) => {
+  const reused = usedAt(config, [25, 35]).state
+  algorithmOf(config).reset(config, reused, 12)
+  expect([limiter(config, 12).state, reused]).toMatchObject([state, state])
+})
+
+test.each<[string, LimiterConfig, number[], object]>([
+  ['a request that need not wait takes no slot', queue, [1], { waiting: { size: 0 }, release: 1, free: 1.5 }],
+  ['a rollback moves a queue’s times', queue, [9, 9, 9, 5], { release: 6, free: 6.5, last: 5 }],
+  ['a balance within rounding of 0 is 0', { ...bucket, capacity: 1 - 1e-10 }, [1], { tokens: 0 }],
+  ['a level within rounding of the capacity is that', { ...meter, capacity: 1 - 1e-10 }, [1], { level: 1 - 1e-10 }],
+  ['an infinite rate keeps the bucket full', { ...bucket, rate: Infinity }, [1], { tokens: 4 }],
+])('%s', (_, config, times, state) => {
+  expect(usedAt(config, times).state).toMatchObject(state)
+})
+
+test.each([bucket, meter])('a clock that goes back changes no level of $kind before a request', (config) => {
+  const made = usedAt(config, [9, 9])
+  algorithmOf(config).reconfigure(config, config, made.state, 5)
+  expect(made.at(5).remaining).toBe(1)
+})
+
+test.each([
+  [{}, 1],
+  [{ rate: 1 }, 2],
+  [{ rate: 1, capacity: 3 }, 2],
+])('stored keys are settled at a change of %j only if a setting differs', (changes, last) => {
+  const store = createKeyedStore<{ tokens: number; last: number }>()
+  tryAcquireForKey(bucket, store, 1, 1, 1, createDecision())
+  reconfigureKeys<TokenBucketConfig>(bucket, { ...bucket, ...changes }, store, 2)
+  expect(store.states).toMatchObject([{ last }])
+})
+
+test.each([
+  [1.25, 0, 1],
+  [1.5, 1, 0],
+])('a store of one key that gets another at %d has evicted %i idle and %i active keys', (now, idleEvictions, activeEvictions) => {
+  const store = createKeyedStore<{ tokens: number; last: number }>(1)
+  tryAcquireForKey(bucket, store, 1, 1, 1, createDecision())
+  tryAcquireForKey(bucket, store, 2, now, 1, createDecision())
+  expect(store).toMatchObject({ idleEvictions, activeEvictions, states: [{ tokens: 3 }] })
+})
+
+test.each([
   [2, 1, 1, 0],
   [2, -1, 1, 1],
   [0, 0.5, 1, Infinity],
@@ -222,6 +290,13 @@ describe.each([3, 7, 11, 13, 0.7, 0.3])('with a rate of %d at a large clock read
     const made = usedAt(config, [UNIX_TIME])
     const retry = UNIX_TIME + made.at(UNIX_TIME).retryAfter
     expect([made.would(retry - 1e-5).allowed, made.would(retry).allowed]).toEqual([false, true])
+  })
+
+  test('a queue releases no two requests less than an interval apart, and at most 10 µs more', () => {
+    const made = limiter({ ...queue, rate, capacity: 9 })
+    const releases = Array.from({ length: 9 }, () => made.at(UNIX_TIME).delay)
+    const excesses = releases.slice(1).map((release, at) => release - releases[at]! - 1 / rate)
+    expect(excesses.filter((excess) => !(excess >= 0 && excess < 1e-5))).toEqual([])
   })
 
   test('a reserved token is there when its wait ends', () => {
@@ -253,4 +328,22 @@ test('a retry of a queue is not too early when the wait is far longer than the c
       expect(made.at(now + retryAfter).allowed).toBe(true)
     }
   }
+})
+
+test.each([
+  { ...bucket, capacity: 1 },
+  { ...bucket, capacity: 1, longestWait: 1e-7 },
+  { ...meter, capacity: 1 },
+  { ...cell, burst: 0 },
+  { ...queue, capacity: 0 },
+])('a retry of %j passes however its wait is rounded', (config) => {
+  const failures = [0.1, 3.3, UNIX_TIME].flatMap((start) =>
+    Array.from({ length: 40 }, (_, index) => 0.037 * (index + 1)).filter((rate) => {
+      const made = usedAt({ ...config, rate }, [start])
+      const now = start + 0.013
+      const { retryAfter } = made.at(now)
+      return !(Math.abs(retryAfter + 0.013 - 1 / rate) < 1e-5 && made.passes(now + retryAfter))
+    }),
+  )
+  expect(failures).toEqual([])
 })

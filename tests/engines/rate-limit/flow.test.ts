@@ -2,10 +2,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createDecision } from '../../../src/engines/rate-limit/decision.ts'
 import { type BucketEdge, bucketFlow, type MultiTierEdge, multiTierFlow } from '../../../src/engines/rate-limit/flow.ts'
+import { createKeyedTiersConfig } from '../../../src/engines/rate-limit/multi-tier.ts'
 import { createTiers, decideByTiers, type TiersConfig } from '../../../src/engines/rate-limit/tiers.ts'
 import { traceMultiTier, traceTokenBucket } from '../../../src/engines/rate-limit/tracing.ts'
 import { toMermaid } from '../../../src/machine/mermaid.ts'
 import { createTrail, type Trail } from '../../../src/machine/trail.ts'
+import { formatSteps } from '../steps.ts'
 import { limiter } from './samples.ts'
 import { createMultiTierConfig } from './shortcuts.ts'
 
@@ -49,17 +51,54 @@ test('only the naive bucket stores the refill on rejection', () => {
   expect(taken.edges.slice(4, taken.count)).toEqual(['lacks', 'storesAnyway', 'overwrites', 'refusesAfter'])
 })
 
+const small = { kind: 'tokenBucket', rate: 2, capacity: 4 } as const
+const naive = { ...small, kind: 'referenceTokenBucket' } as const
+const patient = { ...small, longestWait: 1 }
+
+// The first value of each edge is the number of the request.
+test.each([
+  ['a refill beyond the capacity', small, 12, 2, 'asks 7 2, reads 7 1 2, refills 7 5 4, caps 7 4 4, enough 7 4 2, takes 7 2, stores 7 2, allows 7 2'],
+  ['a clock that went back', small, 9, 2, 'asks 7 2, reads 7 1, refills 7 1, caps 7 1 4, lacks 7 1 2 0.5, refuses 7 1 0.5'],
+  [
+    'that clock in the naive bucket',
+    naive,
+    9,
+    2,
+    'asks 7 1, reads 7 1 -1, refills 7 -1 -2, caps 7 -1 4, lacks 7 -1 1 1, storesAnyway 7 -1, overwrites 7 -1, refusesAfter 7 -1 1',
+  ],
+  ['a reservation', patient, 10, 2, 'asks 7 2, reads 7 1, refills 7 1, caps 7 1 4, short 7 1 2 0.5, waits 7 0.5 1, owes 7 -1'],
+  ['too long a wait', patient, 10, 4, 'asks 7 4, reads 7 1, refills 7 1, caps 7 1 4, short 7 1 4 1.5, tooLong 7 1.5 1, refuses 7 1 0.5'],
+])('a bucket with one token at time 10 records %s', (_, config, now, cost, steps) => {
+  const taken = createTrail<BucketEdge>()
+  traceTokenBucket(config, { tokens: 1, last: 10 }, now, cost, 7, decision, taken)
+  expect(formatSteps(taken)).toBe(steps)
+})
+
+test.each([
+  ['together', 1, 'asks 7, readsUser 7, toAddress 7, toGlobal 7 Infinity, readsGlobal 7 8, toDecision 7 8, allows 7'],
+  ['together', 2, 'asks 7, readsUser 7 0 20, toAddress 7 0 20, toGlobal 7 Infinity, readsGlobal 7 7, toDecision 7 7, denies 7 0 20'],
+  ['asItGoes', 2, 'asks 7, readsUser 7 0 20, userDenies 7 0 20'],
+] as const)('charging %s, request %i records the tightest of its key’s limits', (commit, count, steps) => {
+  const log = (limit: number, window: number) => ({ kind: 'slidingLog', limit, window, edge: 'halfOpen' }) as const
+  const user = [log(1, 20), log(1, 10), log(5, 10)].map((limit) => ({ by: 'user' as const, limit }))
+  const config = createKeyedTiersConfig([{ by: 'everyone', limit: log(9, 10) }, ...user], commit)
+  const tiers = createTiers(config)
+  const taken = createTrail<MultiTierEdge>()
+  for (let request = 0; request < count; request += 1) traceMultiTier(config, tiers, 0, 1, 1, 1, 7, decision, taken)
+  expect(formatSteps(taken)).toBe(steps)
+})
+
 test('tracing does not change token bucket decisions', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: -50, max: 200 }), { maxLength: 80 }), (steps) => {
-      const small = { ...bucket, capacity: 3 }
-      const plain = limiter(small)
-      const followed = limiter(small)
+      const tiny = { ...bucket, capacity: 3 }
+      const plain = limiter(tiny)
+      const followed = limiter(tiny)
       const taken = createTrail<BucketEdge>()
       let now = 0
       for (const gap of steps) {
         now += gap
-        traceTokenBucket(small, followed.state, now, 1, 1, decision, taken)
+        traceTokenBucket(tiny, followed.state, now, 1, 1, decision, taken)
         expect(decision).toEqual(plain.at(now))
         expect(followed.state).toEqual(plain.state)
         const left = taken.numbers[(taken.count - 1) * 4 + 1]

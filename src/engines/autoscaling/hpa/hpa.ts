@@ -238,12 +238,12 @@ function applyLimits(
   const down = behavior ? calculateScaleDownLimit(behavior.down, hpa.events, current, now) : 0
   const maximum = Math.min(max, up)
   const minimum = Math.max(min, down)
-  if ((wanted > current || !behavior) && wanted > maximum) {
+  if (wanted > maximum) {
     const reason = max > up ? 'ScaleUpLimit' : 'TooManyReplicas'
     recordEdge(hpa, 'limits', wanted, maximum)
     return { desired: maximum, reason, limit: maximum }
   }
-  if ((wanted < current || !behavior) && wanted < minimum) {
+  if (wanted < minimum) {
     const reason = min < down ? 'ScaleDownLimit' : 'TooFewReplicas'
     recordEdge(hpa, 'limits', wanted, minimum)
     return { desired: minimum, reason, limit: minimum }
