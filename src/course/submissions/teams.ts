@@ -8,7 +8,7 @@ export const TEAM_HEADING = 'Group'
 /** Platforms remove spaces and punctuation from the names of files. */
 export const compactName = (name: string): string => normalizeName(name).replace(/[^\p{L}\p{M}\d]/gu, '')
 
-const teamOf = ({ cells }: Submission): string => cells?.get(normalizeName(TEAM_HEADING)) ?? ''
+const teamOf = ({ cells }: Submission): string => cells!.get(normalizeName(TEAM_HEADING)) ?? ''
 
 /** Returns a function that finds a team's rows. It finds none if the name stands for several teams in the rosters. */
 export function indexTeams(rosters: readonly (readonly Submission[])[]): (name: string) => readonly Submission[] {

@@ -141,6 +141,7 @@ describe('an assignment', () => {
       ['a Drill.', NO_TASK],
     ],
     ['of a lab keeps a learner of another lab', [fromBackup], [], ['file There is no answer in this lab.']],
+    ['of a lab keeps a learner whose work is skipped', [unassigned], [], ['(a Task 6.2 is not assigned.)', 'file There is no answer in this lab.']],
     ['of a lab adds nothing to an answer', [unassigned, answered], [], ['(a Task 6.2 is not assigned.)', 'a Answer.']],
     [
       'prefers a drill’s answer to its empty link',
@@ -308,7 +309,7 @@ describe('a file', () => {
   })
 
   test('may have 20,000 lines', () => {
-    expect(read('#\n'.repeat(20_000), 'yes')[0]!.note).not.toContain('lines')
+    expect(read(`\n${'#\n'.repeat(20_000)}`, 'yes')[0]!.note).not.toContain('lines')
   })
 })
 
@@ -520,6 +521,10 @@ describe('a backup', () => {
     ['damaged work as unreadable', { '1.1': { version: 'x' } }, { isUnreadable: true, name: '' }],
   ])('offers %s', (_, tasks, submission, lab) => {
     expect(read(tasks, lab)).toMatchObject([submission])
+  })
+
+  test('that is cut off keeps its source', () => {
+    expect(readBackup(course, 'a', '{"')).toMatchObject([{ source: 'a', name: '', isUnreadable: true }])
   })
 
   test('without any progress has no answers', () => {

@@ -156,6 +156,7 @@ test.each([
   ['[*]  --> Open', [UNFENCED], true, 1],
   ['export  default  class {', [UNFENCED], true, 1],
   ['export class A', [UNFENCED], true, 1],
+  [`class ${'A'.repeat(120)} {`, [UNFENCED], true, 1],
   ['class  A{', [UNFENCED], true, 1],
   ['Ann;"stateDiagram\n""A"" --> ""Bc""";Bo', ['stateDiagram\n"A" --> "Bc"'], false, 2],
   ['Ann,"stateDiagram\nA" x', [], false, 2],
@@ -339,6 +340,8 @@ describe('a table', () => {
     ['Ann,L1\n,L1', undefined],
     ['Ann,L1\nBo L1,L2', undefined],
     ['Ann L1,x,L2', undefined],
+    ['Name,Link\nAnn L1\nBo,', undefined],
+    ['Former student,ID,Section,Name\nA,,,Ann', '2 Ann/0'],
     ['Name,Link\nAnn\nBo', undefined],
     ['Who,Link,Name\nA,<p>L1</p>,Ann', '2 Ann/1'],
     ['Who,Link,Name\nA,"<p>L1</p>",Ann', '2 Ann/1'],
@@ -570,10 +573,14 @@ describe('a ZIP archive', () => {
     expect(read(archive)).toEqual([expect.stringContaining(problem)])
   })
 
-  test('has its sizes read from a Zip64 field', () => {
-    const sizes = new Uint8Array(BigUint64Array.of(100n, 100n).buffer)
-    const archive = zip(['a'], { level: 0, extra: { 1: sizes } })
-    expect(read(patch(archive, 20, ...Array(8).fill(0xff)))).toEqual(['z.zip/a true'])
+  test.each([
+    ['sizes', [20, 24], [100n, 100n]],
+    ['offset', [42], [0n]],
+    ['size and offset', [24, 42], [100n, 0n]],
+  ])('has its %s read from a Zip64 field', (_, offsets, values) => {
+    const archive = zip(['a'], { level: 0, extra: { 1: new Uint8Array(BigUint64Array.from(values).buffer) } })
+    for (const offset of offsets) patch(archive, offset, 0xff, 0xff, 0xff, 0xff)
+    expect(read(archive)).toEqual(['z.zip/a true'])
   })
 
   test.each([

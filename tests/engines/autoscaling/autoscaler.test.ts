@@ -120,6 +120,7 @@ describe('4 instances at 85% CPU, 20% memory and 600 requests/s', () => {
 test.each([
   ['a schedule', 'threshold', { schedule: always(9) }, 600, 9],
   ['a schedule above the maximum', 'threshold', { schedule: always(99) }, 600, 20],
+  ['the last entry of yesterday’s schedule', 'threshold', { schedule: { day: 1000, entries: [5, 6, 7].map((instances) => ({ from: instances, instances })) } }, 600, 7],
   ['an empty schedule', 'threshold', { schedule: { day: 1000, entries: [] } }, 600, 3],
   ['a forecast', 'threshold', { forecast }, 600, 6],
   ['a forecast without a sample', 'threshold', { forecast }, NaN, 3],

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { createHpa, evaluateHpa } from '../../../src/engines/autoscaling/hpa/hpa.ts'
-import { groupPods } from '../../../src/engines/autoscaling/hpa/pods.ts'
+import { storeRecommendation } from '../../../src/engines/autoscaling/hpa/stabilization.ts'
+import { countReadyPods, groupPods } from '../../../src/engines/autoscaling/hpa/pods.ts'
 import { computeReplicasForMetric } from '../../../src/engines/autoscaling/hpa/replicas.ts'
 import { defaultControllerFlags as flags, isWithinTolerance, type MetricSpec } from '../../../src/engines/autoscaling/hpa/spec.ts'
 import { formatSteps } from '../steps.ts'
@@ -50,6 +51,14 @@ test.each<[string, number, Round['spec'], string, number, string]>([
     25,
     { min: 3, behavior: slow },
     'TooFewReplicas',
+    3,
+    'reads 1 25 50, proposes 1 0.5 4 2, weighs 1 2, passes 1 2 2, limits 1 2 3, applies 1 4 3',
+  ],
+  [
+    'that a policy stops above the minimum',
+    25,
+    { behavior: slow },
+    'ScaleDownLimit',
     3,
     'reads 1 25 50, proposes 1 0.5 4 2, weighs 1 2, passes 1 2 2, limits 1 2 3, applies 1 4 3',
   ],
@@ -207,4 +216,18 @@ test.each<[MetricSpec, typeof perPod | ReturnType<typeof whole>, object]>([
 test.each(['compared', 'subtracted'] as const)('each direction has its own tolerance if the band is %s', (band) => {
   const within = [0.49, 0.5, 1.25, 1.26].map((ratio) => isWithinTolerance(ratio, { up: 0.25, down: 0.5 }, band))
   expect(within).toEqual([false, true, true, false])
+})
+
+test('a pod that has failed is not ready, whatever its condition says', () => {
+  expect(countReadyPods([podOf({}), { ...podOf({}), phase: 'failed' }])).toBe(1)
+})
+
+test.each([
+  [2000, [0, 1000, 2000]],
+  [2001, [1000, 2001]],
+  [3001, [3001]],
+])('a retention of 2 s keeps, at %i ms, the recommendations of %j', (now, times) => {
+  const recommendations = [0, 1000].map((at) => ({ at, replicas: 1 }))
+  storeRecommendation(recommendations, 1, 2000, now)
+  expect(recommendations.map(({ at }) => at)).toEqual(times)
 })
