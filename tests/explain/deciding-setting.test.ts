@@ -94,7 +94,11 @@ test.each<[string, Script, unknown]>([
   ['the latest change', { acts: FOUR_CHANGES, helps: { openWait: 5000, callTimeout: 1500 } }, [{ callTimeout: 1500 }]],
   ['the fourth latest', { acts: FOUR_CHANGES }, USUAL],
   ['not the fifth', { acts: `${FOUR_CHANGES};140:fallback=false` }, undefined],
-  ['what the lab blames', { causes: [undefined, blame('openWait', 900)], helps: { openWait: 900 } }, [{ openWait: 900 }, 'Blamed.']],
+  [
+    'what the lab blames',
+    { causes: [undefined, blame('openWait', 900)], helps: { openWait: 900 } },
+    [{ openWait: 900 }, 'Blamed.'],
+  ],
   ['the usual value of that', { set: SLOW, causes: [blame('openWait', 900)] }, [...USUAL, 'Blamed.']],
   ['no blamed value that the run has', { set: SLOW, causes: [blame('openWait', 9000)] }, USUAL],
   [
@@ -118,7 +122,11 @@ test.each<[string, Script, unknown]>([
     { set: SLOW, acts: '700:burst', lastRiseAt: 700, causes: [blame('openWait', 900)] },
     [...USUAL, 'Blamed.'],
   ],
-  ['only the setting, if it came later', { set: SLOW, acts: '700:burst', lastRiseAt: 699, causes: [blame('openWait', 900)] }, USUAL],
+  [
+    'only the setting, if it came later',
+    { set: SLOW, acts: '700:burst', lastRiseAt: 699, causes: [blame('openWait', 900)] },
+    USUAL,
+  ],
 ])('the search finds %s', (_, script, expected) => {
   expect(decide(script)).toEqual(expected)
 })

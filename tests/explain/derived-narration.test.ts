@@ -32,7 +32,11 @@ const base = { ...circuitBreaker, play: { ...play, without: { ...play!.without, 
 const run = new SeekableRun(simulationSetup(circuitBreaker, presetScenario(circuitBreaker, 'play')), [])
 
 const narrate = (changes: object = {}, recorded: object = {}, isYours = true) =>
-  deriveNarration({ lab: { ...base, ...changes }, run, violations: new Map(), ...recorded } as RecordedRun, 'a', isYours)
+  deriveNarration(
+    { lab: { ...base, ...changes }, run, violations: new Map(), ...recorded } as RecordedRun,
+    'a',
+    isYours,
+  )
 
 const START = 10_000
 const NOW = 60_000
@@ -44,7 +48,10 @@ test.each([
   ['design', false, 'The design is in control.'],
   ['machine', true, 'The mechanism is in control.'],
 ])('the main diagram “%s”, if it is the user’s (%s), has the purpose “%s”', (main, isYours, title) => {
-  expect(narrate({ main }, {}, isYours).purpose(instant({}))).toEqual({ title, text: expect.stringContaining(title.slice(0, 8)) })
+  expect(narrate({ main }, {}, isYours).purpose(instant({}))).toEqual({
+    title,
+    text: expect.stringContaining(title.slice(0, 8)),
+  })
 })
 
 test.each<[Counts, Counts, readonly string[]]>([
@@ -69,7 +76,9 @@ test.each([
 ])('a guarantee that was broken at %i ms is told first in this chapter: %s', (time, isTold) => {
   const { rules } = narrate({}, { violations: new Map([['permits', { time }]]) })
   expect([rules.length, rules[0]!.role]).toEqual([narrate().rules.length + 1, 'harm'])
-  expect(rules[0]!.tell(instant({}), {})).toEqual(isTold && expect.objectContaining({ text: expect.stringContaining('probes') }))
+  expect(rules[0]!.tell(instant({}), {})).toEqual(
+    isTold && expect.objectContaining({ text: expect.stringContaining('probes') }),
+  )
 })
 
 describe('the outcome', () => {
@@ -84,12 +93,19 @@ describe('the outcome', () => {
     [{ lost: 3, late: 9 }, CALM_FROM - 1, [3, 4], 'failed', `${ONGOING} 3 lost. Also, 9 late.`],
     [{ lost: 3, late: 9, queued: 2 }, CALM_FROM - 1, [3, 5, 2], 'fine', `${STOPPED} 3 lost. Also, 2 queued.`],
   ])('of %j, read at %i ms as %j, is %s', (world, time, values, tone, text) => {
-    const log = { readings: [{ position: { time: 0 }, values: [] }, { position: { time }, values }] }
+    const log = {
+      readings: [
+        { position: { time: 0 }, values: [] },
+        { position: { time }, values },
+      ],
+    }
     expect(narrate({}, { log }).tellOutcome(instant(world))).toMatchObject({ tone, text })
   })
 
   test('of a chapter that has just begun counts from its start', () => {
-    expect(narrate().tellOutcome(instant({ lost: 3, late: 9 }, { lost: 3 }, { start: CALM_FROM })).text).toBe(`${ONGOING} 9 late.`)
+    expect(narrate().tellOutcome(instant({ lost: 3, late: 9 }, { lost: 3 }, { start: CALM_FROM })).text).toBe(
+      `${ONGOING} 9 late.`,
+    )
   })
 })
 
@@ -133,7 +149,9 @@ describe('an arrow', () => {
 
   test('of a state machine is told if it enters another state', () => {
     const arrows = tell('machine', '').filter(({ part }) => part)
-    expect(arrows).toContainEqual(expect.objectContaining({ part: 'machine.closes', title: 'The mechanism entered “Closed”.' }))
+    expect(arrows).toContainEqual(
+      expect.objectContaining({ part: 'machine.closes', title: 'The mechanism entered “Closed”.' }),
+    )
     expect(arrows.length).toBeLessThan(Object.keys(partRegistry.parts['machine']).length)
   })
 

@@ -69,14 +69,45 @@ test.each<[string, OtherRun, string, string, object?]>([
     'Without fencing from 00:02.0',
     '2000:fencing=none',
   ],
-  ['circuit-breaker/play?acts=1000:disable;2000:kill;3000:threads=2', { kind: 'restored' }, 'With the breaker', '2000:kill;3000:threads=2'],
+  [
+    'circuit-breaker/play?acts=1000:disable;2000:kill;3000:threads=2',
+    { kind: 'restored' },
+    'With the breaker',
+    '2000:kill;3000:threads=2',
+  ],
   ['distributed-lock/play?acts=1000:ttl=900;2000:fencing=none', { kind: 'restored' }, 'With fencing', '1000:ttl=900'],
-  ['circuit-breaker/play?acts=1000:kill;2000:heal;3000:burst', END_OF_KILL, 'Without “Restore backend”', '1000:kill;3000:burst'],
-  ['circuit-breaker/play?acts=1000:kill;2000:backend=up', END_OF_KILL, 'Without the end of “Backend down”', '1000:kill'],
-  ['circuit-breaker/play?acts=0:burst;1000:kill', END_OF_KILL, 'Without the end of “Backend down”', '0:burst;1000:kill'],
-  ['circuit-breaker/play?acts=1000:kill;2000:backend=slow', END_OF_KILL, 'Without the end of “Backend down”', '1000:kill;2000:backend=slow'],
+  [
+    'circuit-breaker/play?acts=1000:kill;2000:heal;3000:burst',
+    END_OF_KILL,
+    'Without “Restore backend”',
+    '1000:kill;3000:burst',
+  ],
+  [
+    'circuit-breaker/play?acts=1000:kill;2000:backend=up',
+    END_OF_KILL,
+    'Without the end of “Backend down”',
+    '1000:kill',
+  ],
+  [
+    'circuit-breaker/play?acts=0:burst;1000:kill',
+    END_OF_KILL,
+    'Without the end of “Backend down”',
+    '0:burst;1000:kill',
+  ],
+  [
+    'circuit-breaker/play?acts=1000:kill;2000:backend=slow',
+    END_OF_KILL,
+    'Without the end of “Backend down”',
+    '1000:kill;2000:backend=slow',
+  ],
   ['circuit-breaker/play?acts=1000:burst', END_OF_KILL, 'With the same actions', '1000:burst', { name: '' }],
-  ['circuit-breaker/play?acts=1000:kill;2000:burst', { kind: 'action', episode: 'kill 1' }, 'Without “Backend down”', '2000:burst', { isFault: true }],
+  [
+    'circuit-breaker/play?acts=1000:kill;2000:burst',
+    { kind: 'action', episode: 'kill 1' },
+    'Without “Backend down”',
+    '2000:burst',
+    { isFault: true },
+  ],
 ])('in %s, %o is “%s” and has the actions %s', (link, other, title, acts, rest = {}) => {
   const { lab, scenario } = read(link)
   const resolved = resolveOtherRun(lab, scenario, other, 9000)
@@ -90,7 +121,9 @@ test.each([
   [{}, { design: 'stateDiagram-v2' }],
 ])('a mechanism whose setting is %o, in a run with %o, is taken away from time 0', (traits, set) => {
   const { lab, scenario } = read('distributed-lock/play')
-  const changed = withFigures({ ...lab, params: { ...lab.params, fencing: { ...lab.params['fencing'], ...traits } } }, { keepsDesign: false } as never)
+  const changed = withFigures({ ...lab, params: { ...lab.params, fencing: { ...lab.params['fencing'], ...traits } } }, {
+    keepsDesign: false,
+  } as never)
   const run = { ...scenario, params: { ...scenario.params, ...set } }
   expect(resolveOtherRun(changed, run, { kind: 'without', from: 2000 }, 9000)).toMatchObject({
     title: 'Without fencing',
@@ -100,7 +133,12 @@ test.each([
 
 test('a lab that offers no way back restores Play’s values', () => {
   const { lab, scenario } = read('distributed-lock/play?fencing=none')
-  const { params } = resolveOtherRun({ ...lab, play: { ...lab.play, off: undefined } } as AnyLab, scenario, { kind: 'restored' }, 0).scenario
+  const { params } = resolveOtherRun(
+    { ...lab, play: { ...lab.play, off: undefined } } as AnyLab,
+    scenario,
+    { kind: 'restored' },
+    0,
+  ).scenario
   expect(params).toEqual(read('distributed-lock/play').scenario.params)
 })
 
@@ -111,11 +149,17 @@ test.each([
   ['&acts=1000:openWait=9000;2000:openWait=5000', 5000, 'recovery timeout at 5 s', 'Your run'],
   ['&acts=1000:openWait=5000', 1000, 'recovery timeout at 5 s', 'Your run'],
   ['&acts=1000:kill;2000:threads=3;6000:openWait=9000', 5000, 'the same settings', 'Your run'],
-])('beside a breaker with “%s” at %i ms, a run with the usual timeout is named after %s', (query, time, name, ownTitle) => {
-  const { lab, scenario } = read(`circuit-breaker/play?threads=3${query}`)
-  const resolved = resolveOtherRun(lab, scenario, { kind: 'settings', overrides: { openWait: 5000 } }, time)
-  expect([resolved.title, resolved.ownTitle].map((text) => text.replace(/\s/g, ' '))).toEqual([`With ${name}`, ownTitle])
-})
+])(
+  'beside a breaker with “%s” at %i ms, a run with the usual timeout is named after %s',
+  (query, time, name, ownTitle) => {
+    const { lab, scenario } = read(`circuit-breaker/play?threads=3${query}`)
+    const resolved = resolveOtherRun(lab, scenario, { kind: 'settings', overrides: { openWait: 5000 } }, time)
+    expect([resolved.title, resolved.ownTitle].map((text) => text.replace(/\s/g, ' '))).toEqual([
+      `With ${name}`,
+      ownTitle,
+    ])
+  },
+)
 
 test.each<[OtherRun, string, number]>([
   [{ kind: 'without', from: 2000 }, '', 0],
@@ -129,12 +173,21 @@ test.each<[OtherRun, string, number]>([
 test('a further mechanism is taken away alone, and is judged by its own gain', async () => {
   const { lab, scenario } = read('gossip/play')
   const [detector] = (await loadComparison('gossip')).removables!
-  const removables = [{ ...detector!, gain: 'other', set: { watch: 'off', rumors: scenario.params['rumors']! } }, detector!]
+  const removables = [
+    { ...detector!, gain: 'other', set: { watch: 'off', rumors: scenario.params['rumors']! } },
+    detector!,
+  ]
   const resolved = resolveOtherRun(lab, scenario, { kind: 'without', part: 'unnoticed' }, 0, removables)
-  expect([resolved.title, resolved.scenario.params]).toEqual(['Without the failure detector', { ...scenario.params, watch: 'off' }])
+  expect([resolved.title, resolved.scenario.params]).toEqual([
+    'Without the failure detector',
+    { ...scenario.params, watch: 'off' },
+  ])
   const { gains, prices, effects, label, hint } = focusOn(lab, detector!).play!.without
   expect([Object.keys(gains), prices, effects]).toEqual([['unnoticed'], {}, lab.play!.without.prices])
-  expect([label, hint].map((describe) => describe?.(scenario.params as never, undefined as never))).toEqual([resolved.title, detector!.hint])
+  expect([label, hint].map((write) => write?.(scenario.params as never, undefined as never))).toEqual([
+    resolved.title,
+    detector!.hint,
+  ])
   expect([scenario, resolved.scenario].map(({ params }) => listRemovable(removables, params))).toEqual([removables, []])
 })
 

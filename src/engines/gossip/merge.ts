@@ -120,9 +120,8 @@ const interpretRemote = (remote: MembershipEntry, config: MergeConfig): Membersh
 
 /** Returns the entry with which a member refutes a claim about itself, or undefined if no refutation is needed. */
 function refutation(local: MembershipEntry, remote: MembershipEntry): MembershipEntry | undefined {
-  const claims = remote.state !== 'alive' && remote.version >= local.version
-  const stolen = remote.state === 'alive' && remote.version > local.version
-  return claims || stolen ? { state: 'alive', version: remote.version + 1 } : undefined
+  const isClaim = remote.state === 'alive' ? remote.version > local.version : remote.version >= local.version
+  return isClaim ? { state: 'alive', version: remote.version + 1 } : undefined
 }
 
 /** Merges a remote table into a local one. Returns one row per member, sorted by name. */

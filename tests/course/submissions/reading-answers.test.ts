@@ -141,7 +141,12 @@ describe('an assignment', () => {
       ['a Drill.', NO_TASK],
     ],
     ['of a lab keeps a learner of another lab', [fromBackup], [], ['file There is no answer in this lab.']],
-    ['of a lab keeps a learner whose work is skipped', [unassigned], [], ['(a Task 6.2 is not assigned.)', 'file There is no answer in this lab.']],
+    [
+      'of a lab keeps a learner whose work is skipped',
+      [unassigned],
+      [],
+      ['(a Task 6.2 is not assigned.)', 'file There is no answer in this lab.'],
+    ],
     ['of a lab adds nothing to an answer', [unassigned, answered], [], ['(a Task 6.2 is not assigned.)', 'a Answer.']],
     [
       'prefers a drill’s answer to its empty link',

@@ -136,8 +136,16 @@ describe('a file’s name', () => {
       'r:2',
       /the name “Di”.*the file has\. If it is a team’s.*“Group”\.$/,
     ],
-    ['a stranger’s, with an ID under another heading', [moodle('Di', 1), moodle('Bo Kay', 2), table(WORKSHEET.replace('Identifier', 'Nr'))], 'r:2', /gives its ID/],
-    ['a stranger’s, with an ID of another platform', [moodle('Di', 1), canvas('leeann', 1), table(GRADEBOOK.replace('ID', 'Nr'))]],
+    [
+      'a stranger’s, with an ID under another heading',
+      [moodle('Di', 1), moodle('Bo Kay', 2), table(WORKSHEET.replace('Identifier', 'Nr'))],
+      'r:2',
+      /gives its ID/,
+    ],
+    [
+      'a stranger’s, with an ID of another platform',
+      [moodle('Di', 1), canvas('leeann', 1), table(GRADEBOOK.replace('ID', 'Nr'))],
+    ],
     ['a team’s under another heading', [moodle('Red', 3), table(WORKSHEET)], 'r:2 r:3', /^“Red” is not the name/],
     [
       'such a team’s in Canvas, with nobody’s ID',

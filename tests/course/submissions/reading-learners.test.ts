@@ -434,7 +434,12 @@ test.each<[string, Files, string, (RegExp | undefined)?, string?]>([
     'Ann Lee+ Bo Kay-',
     /^r: Skipped\. 2 lines/,
   ],
-  ['one number with a listed and another name is reported', { r: 'Name,Room\nAnn,A\nCy,B', a: 'Name,No,Link\nAnn,12345,L0\nBo,12345,L0' }, 'Ann+ Bo+ Cy-', /a:2: “Ann” may be the learner of a:3/],
+  [
+    'one number with a listed and another name is reported',
+    { r: 'Name,Room\nAnn,A\nCy,B', a: 'Name,No,Link\nAnn,12345,L0\nBo,12345,L0' },
+    'Ann+ Bo+ Cy-',
+    /a:2: “Ann” may be the learner of a:3/,
+  ],
   ['two rosters are not', { r: ROSTER, s: ROSTER, a: 'Ann Lee L0' }, 'Ann Lee+ Bo Kay-'],
 ])('%s', async (_, files, sheet, warning, learnerBy) => {
   expect(await grade(files, learnerBy)).toEqual({ sheet, warnings: warning ? expect.stringMatching(warning) : '' })

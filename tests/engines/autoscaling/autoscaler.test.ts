@@ -25,7 +25,15 @@ import { aggregateReadings, createMetricHistory, recordReading } from '../../../
 import { defaultControllerFlags } from '../../../src/engines/autoscaling/hpa/spec.ts'
 import { defaultMatrixConfig } from '../../../src/engines/autoscaling/matrix.ts'
 import type { MetricReading } from '../../../src/engines/autoscaling/reading.ts'
-import { completeScalingAction, cooldownEnd, cooldownLeft, defaultScalerConfig, expireCooldown, isIgnoringMetrics, recordExternalDecision } from '../../../src/engines/autoscaling/scaler.ts'
+import {
+  completeScalingAction,
+  cooldownEnd,
+  cooldownLeft,
+  defaultScalerConfig,
+  expireCooldown,
+  isIgnoringMetrics,
+  recordExternalDecision,
+} from '../../../src/engines/autoscaling/scaler.ts'
 import {
   createAlarms,
   createTargetTrackingState,
@@ -120,7 +128,13 @@ describe('4 instances at 85% CPU, 20% memory and 600 requests/s', () => {
 test.each([
   ['a schedule', 'threshold', { schedule: always(9) }, 600, 9],
   ['a schedule above the maximum', 'threshold', { schedule: always(99) }, 600, 20],
-  ['the last entry of yesterday’s schedule', 'threshold', { schedule: { day: 1000, entries: [5, 6, 7].map((instances) => ({ from: instances, instances })) } }, 600, 7],
+  [
+    'the last entry of yesterday’s schedule',
+    'threshold',
+    { schedule: { day: 1000, entries: [5, 6, 7].map((instances) => ({ from: instances, instances })) } },
+    600,
+    7,
+  ],
   ['an empty schedule', 'threshold', { schedule: { day: 1000, entries: [] } }, 600, 3],
   ['a forecast', 'threshold', { forecast }, 600, 6],
   ['a forecast without a sample', 'threshold', { forecast }, NaN, 3],
@@ -154,11 +168,14 @@ test.each<[keyof typeof rules, Partial<MetricReading>, string, string, number, n
   ['forecast', { rps: 400 }, 'hold', 'forecast', 400, 400],
   ['forecast', { rps: NaN }, 'hold', 'noMetric', NaN, NaN],
   ['schedule', {}, 'up', 'schedule', 11, 4],
-])('the rule %s, at %j with 4 instances, proposes %s because of %s', (rule, reading, direction, reason, measured, bound) => {
-  expect(createDriver(rule).evaluate(4, 0, { ...BUSY, ...reading })).toMatchObject({
-    decision: { proposal: { direction, reason, measured, bound } },
-  })
-})
+])(
+  'the rule %s, at %j with 4 instances, proposes %s because of %s',
+  (rule, reading, direction, reason, measured, bound) => {
+    expect(createDriver(rule).evaluate(4, 0, { ...BUSY, ...reading })).toMatchObject({
+      decision: { proposal: { direction, reason, measured, bound } },
+    })
+  },
+)
 
 test.each([
   [false, 'forecast', 100],
@@ -205,15 +222,22 @@ describe('the decision flowchart', () => {
     ['an action in progress', 'completion', 0.9, 5000, Infinity, Infinity, true],
     ['the last instant of a cooldown', 'decision', 0.9, 1000, LATER + 1000, 0, true],
     ['a cooldown that has passed', 'decision', 0.9, 1001, LATER + 1000, -1, false],
-  ] as const)('ignores the metrics only while it cannot scale: %s', (_, cooldownFrom, cpu, elapsed, end, left, isIgnoring) => {
-    const config = { ...scaler, cooldownFrom, inCooldown: 'ignores' as const }
-    const { scaler: state, evaluate } = createDriver('threshold', { scaler: config })
-    evaluate(4, 0, at(cpu))
-    const now = LATER + elapsed
-    expect([cooldownEnd(state), cooldownLeft(state, now), isIgnoringMetrics(state, config, now)]).toEqual([end, left, isIgnoring])
-    expect(evaluate(5, elapsed, at(0.5))).toMatchObject({ decision: { outcome: isIgnoring ? 'ignored' : 'held' } })
-    expect(state.decisionTrail.edges[0]).toBe(isIgnoring ? 'ignores' : 'reads')
-  })
+  ] as const)(
+    'ignores the metrics only while it cannot scale: %s',
+    (_, cooldownFrom, cpu, elapsed, end, left, isIgnoring) => {
+      const config = { ...scaler, cooldownFrom, inCooldown: 'ignores' as const }
+      const { scaler: state, evaluate } = createDriver('threshold', { scaler: config })
+      evaluate(4, 0, at(cpu))
+      const now = LATER + elapsed
+      expect([cooldownEnd(state), cooldownLeft(state, now), isIgnoringMetrics(state, config, now)]).toEqual([
+        end,
+        left,
+        isIgnoring,
+      ])
+      expect(evaluate(5, elapsed, at(0.5))).toMatchObject({ decision: { outcome: isIgnoring ? 'ignored' : 'held' } })
+      expect(state.decisionTrail.edges[0]).toBe(isIgnoring ? 'ignores' : 'reads')
+    },
+  )
 
   test.each([
     ['decision', 5, 'expires 300'],
@@ -223,7 +247,9 @@ describe('the decision flowchart', () => {
   ] as const)('ends a cooldown from the %s when the HPA decides on %i', (cooldownFrom, desired, steps) => {
     const driver = createDriver('threshold', { scaler: { ...scaler, cooldownFrom } })
     driver.evaluate(4, 0, at(0.9))
-    expectTrace(driver.scaler.trail, [[() => recordExternalDecision(driver.scaler, 5, desired, LATER + 300), undefined, steps]])
+    expectTrace(driver.scaler.trail, [
+      [() => recordExternalDecision(driver.scaler, 5, desired, LATER + 300), undefined, steps],
+    ])
     expect([driver.scaler.decisionTrail.count, driver.scaler.reversals]).toEqual([0, Number(desired < 5)])
   })
 
@@ -257,11 +283,14 @@ test.each([
   [0.75, 1, 'onTheWay', 0.7],
   [0.25, 0, 'between', 0.3],
   [0.25, 1, 'noScaleIn', 0.3],
-])('an AWS alarm at %d that reaches no step, with %i warming up, holds because of %s', (metric, warming, reason, bound) => {
-  const steps = [{ from: 0.1, change: 1 }]
-  const config = { ...defaultStepConfig, high: { threshold: 0.7, steps }, low: { threshold: 0.3, steps } }
-  expect(stepProposal(config, createAlarms(), metric, 4, warming)).toMatchObject({ wanted: 4, reason, bound })
-})
+])(
+  'an AWS alarm at %d that reaches no step, with %i warming up, holds because of %s',
+  (metric, warming, reason, bound) => {
+    const steps = [{ from: 0.1, change: 1 }]
+    const config = { ...defaultStepConfig, high: { threshold: 0.7, steps }, low: { threshold: 0.3, steps } }
+    expect(stepProposal(config, createAlarms(), metric, 4, warming)).toMatchObject({ wanted: 4, reason, bound })
+  },
+)
 
 test.each([
   [0.9, 'notYet above above'],
@@ -283,22 +312,76 @@ test.each([
   [2, 4, 300_000, 0.1, 'below', 4],
   [5, 4, 299_999, 0.1, 'noScaleIn', 4],
   [5, 4, 300_000, 0.1, 'below', 4],
-])('target tracking, after going from %i to %i, at %i ms and %d says %s', (from, to, elapsed, metric, reason, before) => {
-  const state = createTargetTrackingState()
-  startTrackingCooldown(tracking, state, from, to, 1000)
-  expect(trackingProposal(tracking, state, metric, to, 1000 + elapsed).reason).toBe(reason)
-  // A further scale-out builds on the count from before the first one, until that cooldown ends.
-  startTrackingCooldown(tracking, state, to, 9, 1000 + elapsed)
-  expect(state.before).toBe(before)
-})
+])(
+  'target tracking, after going from %i to %i, at %i ms and %d says %s',
+  (from, to, elapsed, metric, reason, before) => {
+    const state = createTargetTrackingState()
+    startTrackingCooldown(tracking, state, from, to, 1000)
+    expect(trackingProposal(tracking, state, metric, to, 1000 + elapsed).reason).toBe(reason)
+    // A further scale-out builds on the count from before the first one, until that cooldown ends.
+    startTrackingCooldown(tracking, state, to, 9, 1000 + elapsed)
+    expect(state.before).toBe(before)
+  },
+)
 
 test.each<[string, readonly (readonly [number, number])[], number, number]>([
-  ['the present load before its bucket has occurred', [[1000, 100], [2000, 300]], 2000, 300],
-  ['a neighbor’s load for a bucket that was skipped a season ago', [[0, 100], [2000, 300]], 3000, 100],
-  ['that also from exactly a season after the first sample', [[3500, 100], [4000, 200], [6000, 400], [7000, 900]], 2000, 300],
-  ['the present load if that bucket is more than a season ahead', [[1000, 100], [2000, 300]], 6000, 300],
-  ['the present load if no bucket has ended', [[500, 100], [900, 200]], 3600, 200],
-  ['the mean of a bucket’s samples', [[0, 100], [500, 200], [1000, 900]], 3000, 150],
+  [
+    'the present load before its bucket has occurred',
+    [
+      [1000, 100],
+      [2000, 300],
+    ],
+    2000,
+    300,
+  ],
+  [
+    'a neighbor’s load for a bucket that was skipped a season ago',
+    [
+      [0, 100],
+      [2000, 300],
+    ],
+    3000,
+    100,
+  ],
+  [
+    'that also from exactly a season after the first sample',
+    [
+      [3500, 100],
+      [4000, 200],
+      [6000, 400],
+      [7000, 900],
+    ],
+    2000,
+    300,
+  ],
+  [
+    'the present load if that bucket is more than a season ahead',
+    [
+      [1000, 100],
+      [2000, 300],
+    ],
+    6000,
+    300,
+  ],
+  [
+    'the present load if no bucket has ended',
+    [
+      [500, 100],
+      [900, 200],
+    ],
+    3600,
+    200,
+  ],
+  [
+    'the mean of a bucket’s samples',
+    [
+      [0, 100],
+      [500, 200],
+      [1000, 900],
+    ],
+    3000,
+    150,
+  ],
 ])('a season of 4 s predicts %s', (_, samples, lead, load) => {
   const config = { ...forecast, method: 'season' as const, lead }
   const state = createForecast(config)
@@ -317,7 +400,12 @@ test.each([
     recordLoadSample(state, config, 1, at)
     recordReading(history, BUSY, 1000, at)
   }
-  expect([state.times, state.loads.length, history.times, history.readings.length]).toEqual([times, times.length, times, times.length])
+  expect([state.times, state.loads.length, history.times, history.readings.length]).toEqual([
+    times,
+    times.length,
+    times,
+    times.length,
+  ])
 })
 
 test.each([
@@ -386,7 +474,10 @@ describe('a fleet', () => {
     scaleTo(fleet, config, 3, 10, random())
     expect(fleet.instances.map(({ id }) => id)).toEqual([0, 1, 2])
     expect(countByPhase(fleet)).toEqual({ pending: 1, starting: 1, warming: 0, ready: 1, terminating: 0 })
-    expect([crashInstance(fleet, config, 9, 10, random()), crashInstance(fleet, config, 0, 10, random())]).toEqual([false, true])
+    expect([crashInstance(fleet, config, 9, 10, random()), crashInstance(fleet, config, 0, 10, random())]).toEqual([
+      false,
+      true,
+    ])
   })
 
   test.each([

@@ -1,11 +1,27 @@
 import { expect, test } from 'vitest'
 import { createHpa, evaluateHpa } from '../../../src/engines/autoscaling/hpa/hpa.ts'
-import { storeRecommendation } from '../../../src/engines/autoscaling/hpa/stabilization.ts'
 import { countReadyPods, groupPods } from '../../../src/engines/autoscaling/hpa/pods.ts'
 import { computeReplicasForMetric } from '../../../src/engines/autoscaling/hpa/replicas.ts'
-import { defaultControllerFlags as flags, isWithinTolerance, type MetricSpec } from '../../../src/engines/autoscaling/hpa/spec.ts'
+import {
+  defaultControllerFlags as flags,
+  isWithinTolerance,
+  type MetricSpec,
+} from '../../../src/engines/autoscaling/hpa/spec.ts'
+import { storeRecommendation } from '../../../src/engines/autoscaling/hpa/stabilization.ts'
 import { formatSteps } from '../steps.ts'
-import { Controller, cpuTarget, free, LATER, type PodOptions, podOf, pods, type Round, round, sampleOf, withRules } from './hpa-harness.ts'
+import {
+  Controller,
+  cpuTarget,
+  free,
+  LATER,
+  type PodOptions,
+  podOf,
+  pods,
+  type Round,
+  round,
+  sampleOf,
+  withRules,
+} from './hpa-harness.ts'
 
 const onePod = [{ type: 'Pods', value: 1, period: 15_000 }] as const
 const slow = withRules({ policies: onePod }, { policies: onePod, stabilization: 0 })
@@ -167,7 +183,11 @@ test.each([
   [4, 5, 'outside 1 4 5, applies 1 4 5'],
 ])('%i pods below a minimum of %i need no metric', (count, min, steps) => {
   const hpa = createHpa()
-  expect(round({ pods: pods(count, 50), spec: { min }, hpa })).toMatchObject({ metrics: [], chosen: -1, recommended: NaN })
+  expect(round({ pods: pods(count, 50), spec: { min }, hpa })).toMatchObject({
+    metrics: [],
+    chosen: -1,
+    recommended: NaN,
+  })
   expect(formatSteps(hpa.trail)).toBe(steps)
 })
 
@@ -200,9 +220,21 @@ const perPod = { kind: 'perPod', samples: [sampleOf({ cpu: 20 }), sampleOf({ cpu
 const average = { kind: 'averageValue', value: 800 } as const
 
 test.each<[MetricSpec, typeof perPod | ReturnType<typeof whole>, object]>([
-  [{ kind: 'pods', name: 'cpu', value: 800 }, perPod, { ofRequest: false, measured: 200, target: 800, adjustedRatio: 0.5, ready: 2 }],
-  [{ kind: 'resource', name: 'cpu', target: average }, perPod, { ofRequest: false, adjustedRatio: 0.625, ready: 1, unready: 1 }],
-  [{ kind: 'resource', name: 'memory', target: { kind: 'utilization', percent: 80 } }, perPod, { measured: 20, ready: 2 }],
+  [
+    { kind: 'pods', name: 'cpu', value: 800 },
+    perPod,
+    { ofRequest: false, measured: 200, target: 800, adjustedRatio: 0.5, ready: 2 },
+  ],
+  [
+    { kind: 'resource', name: 'cpu', target: average },
+    perPod,
+    { ofRequest: false, adjustedRatio: 0.625, ready: 1, unready: 1 },
+  ],
+  [
+    { kind: 'resource', name: 'memory', target: { kind: 'utilization', percent: 80 } },
+    perPod,
+    { measured: 20, ready: 2 },
+  ],
   [{ kind: 'object', name: 'a', target: average }, whole(4800), { replicas: 6, ratio: 2, counted: 3 }],
   [queue('value'), whole(1000), { reason: 'withinTolerance', replicas: 4 }],
   [queue('value'), perPod, { reason: 'failed', replicas: 4, ofRequest: false, counted: 0 }],

@@ -86,13 +86,16 @@ test.each([
   expect([true, false].flatMap((own) => getSwimEdges(before, DEAD, own))).toEqual([edge, 'condemns'])
 })
 
-test.each(memberMachine.partKeys)('the edge %s records the member, the observer and every value of its texts', (key) => {
-  const { numbers = [], rule = '', message = '', reason = '' } = memberMachine.partText(key)
-  const used = [...`${rule} ${message} ${reason}`.matchAll(/\{(\w+)\}/g)].map(([, name]) => name)
-  expect(numbers.slice(0, 2)).toEqual(['member', 'observer'])
-  // The threshold is a parameter of the lab.
-  expect([...numbers.map((each) => each.split(':')[0]), 'phiThreshold']).toEqual(expect.arrayContaining(used))
-})
+test.each(memberMachine.partKeys)(
+  'the edge %s records the member, the observer and every value of its texts',
+  (key) => {
+    const { numbers = [], rule = '', message = '', reason = '' } = memberMachine.partText(key)
+    const used = [...`${rule} ${message} ${reason}`.matchAll(/\{(\w+)\}/g)].map(([, name]) => name)
+    expect(numbers.slice(0, 2)).toEqual(['member', 'observer'])
+    // The threshold is a parameter of the lab.
+    expect([...numbers.map((each) => each.split(':')[0]), 'phiThreshold']).toEqual(expect.arrayContaining(used))
+  },
+)
 
 test.each([
   ['fine', 'refutes beats rejoins joins'],
@@ -100,7 +103,11 @@ test.each([
   ['failed', 'confirms condemns drops expires convicts'],
   ['idle', 'leaves forgets'],
 ])('the tone %s marks the edges %s', (tone, edges) => {
-  expect(memberMachine.partNames.filter((_, at) => memberMachine.partText(memberMachine.partKeys[at]!).tone === tone).join(' ')).toBe(edges)
+  expect(
+    memberMachine.partNames
+      .filter((_, at) => memberMachine.partText(memberMachine.partKeys[at]!).tone === tone)
+      .join(' '),
+  ).toBe(edges)
 })
 
 /** Follows a sequence of edges and returns the final state. */

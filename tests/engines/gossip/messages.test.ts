@@ -1,7 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { deliverMessage } from '../../../src/engines/gossip/delivery.ts'
 import { crashNode, joinCluster, leaveCluster, startNode } from '../../../src/engines/gossip/lifecycle.ts'
-import { ALIVE, DEAD, encodeBelief, type MemberState, memberStates, SUSPECT } from '../../../src/engines/gossip/member.ts'
+import {
+  ALIVE,
+  DEAD,
+  encodeBelief,
+  type MemberState,
+  memberStates,
+  SUSPECT,
+} from '../../../src/engines/gossip/member.ts'
 import {
   allocateMessage,
   appendUpdate,
@@ -28,7 +35,14 @@ import { reapDeadMembers } from '../../../src/engines/gossip/reaping.ts'
 import { closeRelay, createRelays, openRelay, recordRelayAck } from '../../../src/engines/gossip/relay.ts'
 import { createSwim, informedRatio, promoteToBaseView, viewOf } from '../../../src/engines/gossip/swim.ts'
 import { type SwimConfig, swimProfiles } from '../../../src/engines/gossip/swim-config.ts'
-import { nextTarget, randomTarget, selectedMembers, selectGossipTargets, selectIndirectProbers, selectReconnectTargets } from '../../../src/engines/gossip/target.ts'
+import {
+  nextTarget,
+  randomTarget,
+  selectedMembers,
+  selectGossipTargets,
+  selectIndirectProbers,
+  selectReconnectTargets,
+} from '../../../src/engines/gossip/target.ts'
 import { mergeUpdate } from '../../../src/engines/gossip/updates.ts'
 import type { Rng } from '../../../src/engines/rng.ts'
 import { exp, log } from '../../../src/sim/exact.ts'
@@ -299,9 +313,12 @@ test.each([
   [30_000, 'dead 0', ''],
   [30_000, 'alive 0', '0 sees 3 alive 0'],
   [0, 'dead 0', '0 sees 3 dead 0'],
-])('with a retention of %i ms, the news that an unknown member is %s has the effect “%s”', (forgetAfter, news, effects) => {
-  expect(createDriver(3, { forgetAfter }, 4).run(`learn 0 3 ${news}`, 0)).toBe(effects)
-})
+])(
+  'with a retention of %i ms, the news that an unknown member is %s has the effect “%s”',
+  (forgetAfter, news, effects) => {
+    expect(createDriver(3, { forgetAfter }, 4).run(`learn 0 3 ${news}`, 0)).toBe(effects)
+  },
+)
 
 test('a suspicion reports how long it has left, which each new accuser shortens until two have confirmed it', () => {
   const { config, swim } = createDriver(6)
@@ -342,7 +359,9 @@ describe('the choice of members', () => {
     const { config, swim, run } = createDriver(5)
     for (const news of ['2 dead', '3 suspect', '4 left']) run(`learn 0 ${news} 0`, 0)
     expect(chosen(selectGossipTargets(swim, config, 0, wanted, now, createCountingRng()))).toEqual(targets)
-    expect(chosen(selectGossipTargets(swim, { ...config, gossipToDead: 0 }, 0, 9, 0, createCountingRng()))).toEqual([1, 3])
+    expect(chosen(selectGossipTargets(swim, { ...config, gossipToDead: 0 }, 0, 9, 0, createCountingRng()))).toEqual([
+      1, 3,
+    ])
   })
 
   test.each([
@@ -351,7 +370,10 @@ describe('the choice of members', () => {
   ])('in a cluster of %i finds at most %i', (members, count) => {
     const { config, swim } = createDriver(members)
     const rng = createCountingRng()
-    expect([selectGossipTargets(swim, config, 0, 18, 0, rng), selectIndirectProbers(swim, 0, 1, 18, rng)]).toEqual([count, count])
+    expect([selectGossipTargets(swim, config, 0, 18, 0, rng), selectIndirectProbers(swim, 0, 1, 18, rng)]).toEqual([
+      count,
+      count,
+    ])
   })
 
   test.each([
@@ -379,7 +401,8 @@ describe('the choice of members', () => {
   test('to reconnect to counts the deaths that all nodes share, but not the node’s own', () => {
     const { swim, run } = createDriver(4)
     for (const event of ['crash 3', ...[0, 1, 2].map((node) => `learn ${node} 3 dead 0`), 'promote 3']) run(event, 0)
-    const reconnect = (node: number, draw: number) => chosen(selectReconnectTargets(swim, node, 1, createCountingRng(draw)))
+    const reconnect = (node: number, draw: number) =>
+      chosen(selectReconnectTargets(swim, node, 1, createCountingRng(draw)))
     expect([swim.dead, reconnect(0, 0.33), reconnect(0, 0.34), reconnect(3, 0)]).toEqual([1, [3], [], []])
     run('learn 0 3 alive 1', 0)
     expect(reconnect(0, 0)).toEqual([])
@@ -412,6 +435,23 @@ test.each([
   for (const event of ['learn 1 130 alive 0', 'learn 1 130 dead 0', 'crash 0', 'promote 130', 'join 0']) run(event, 0)
   for (let member = 2; member < 2 + count; member += 1) run(`learn 0 ${member} alive 0`, 0)
   expect([swim.updates.length[0], run('reap 0', 30_000), run('reap 0', 30_001)]).toEqual([count, '', effects])
+})
+
+test('only a ping to a suspect carries nothing but the suspicion', () => {
+  const { config, swim, run } = createDriver(3)
+  for (const news of ['1 suspect 0', '2 alive 1']) run(`learn 0 ${news}`, 0)
+  const counts = ['ping', 'ack', 'tcp-ping'].map((kind) => {
+    clearOutbox(swim.out)
+    sendMessage(swim, config, MESSAGES.indexOf(kind), 0, 1, 0, 0, 0)
+    return swim.messages.count[swim.out.message[0]!]
+  })
+  expect(counts).toEqual([1, 2, 0])
+})
+
+test('a node holds one update for each member, and a suspicion needs at most five confirmations', () => {
+  const { swim, run } = createDriver(20, { suspicionMultiplier: 12 })
+  for (const news of ['1 alive 1', '2 alive 1', '1 alive 2']) run(`learn 0 ${news}`, 0)
+  expect([swim.updates.length[0], swim.needed]).toEqual([2, 5])
 })
 
 test('a node that is leaving does not reap itself', () => {

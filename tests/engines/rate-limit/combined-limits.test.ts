@@ -104,7 +104,11 @@ test.each([
 test('a TTL that the server rejects fails the request, and leaves its key without one', () => {
   const gateway = shared({ ...atomic, ttl: 'refused' })
   const begun = gateway.begin(1)
-  expect([begun.reported.reason, begun.next, gateway.server.sets.states[0]!.expires]).toEqual(['fault', 'none', Infinity])
+  expect([begun.reported.reason, begun.next, gateway.server.sets.states[0]!.expires]).toEqual([
+    'fault',
+    'none',
+    Infinity,
+  ])
 })
 
 test.each([
@@ -137,6 +141,16 @@ describe('a sorted set with the scores 1, 2, 2 and 3', () => {
   ])('ZREMRANGEBYSCORE %d %d leaves the members %j', (lowest, highest, left) => {
     const set = createSet()
     expect([removeRange(set, lowest, highest), membersOf(set)]).toEqual([4 - left.length, left])
+  })
+
+  test.each([
+    [0, [9, 0, 1, 2, 3]],
+    [2, [0, 1, 2, 9, 3]],
+    [3, [0, 1, 2, 3, 9]],
+  ])('ZADD at score %d gives the members %j', (score, members) => {
+    const set = createSet()
+    addMember(set, score, 9)
+    expect([membersOf(set), [...set.scores.slice(0, 5)]]).toEqual([members, [1, 2, 2, 3, score].sort()])
   })
 
   test.each([

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createDecision, type RateLimitDecision } from '../../../src/engines/rate-limit/decision.ts'
-import { createKeyedStore } from '../../../src/engines/rate-limit/keyed-store.ts'
+import { createKeyedStore, peekState } from '../../../src/engines/rate-limit/keyed-store.ts'
 import { algorithmOf, type LimiterConfig } from '../../../src/engines/rate-limit/limiter.ts'
 import { reconfigureKeys, tryAcquireForKey } from '../../../src/engines/rate-limit/per-key.ts'
 import { type TokenBucketConfig, waitForTokens } from '../../../src/engines/rate-limit/token-bucket.ts'
@@ -256,11 +256,20 @@ test.each([
 test.each([
   [1.25, 0, 1],
   [1.5, 1, 0],
-])('a store of one key that gets another at %d has evicted %i idle and %i active keys', (now, idleEvictions, activeEvictions) => {
-  const store = createKeyedStore<{ tokens: number; last: number }>(1)
-  tryAcquireForKey(bucket, store, 1, 1, 1, createDecision())
-  tryAcquireForKey(bucket, store, 2, now, 1, createDecision())
-  expect(store).toMatchObject({ idleEvictions, activeEvictions, states: [{ tokens: 3 }] })
+])(
+  'a store of one key that gets another at %d has evicted %i idle and %i active keys',
+  (now, idleEvictions, activeEvictions) => {
+    const store = createKeyedStore<{ tokens: number; last: number }>(1)
+    tryAcquireForKey(bucket, store, 1, 1, 1, createDecision())
+    tryAcquireForKey(bucket, store, 2, now, 1, createDecision())
+    expect(store).toMatchObject({ idleEvictions, activeEvictions, states: [{ tokens: 3 }] })
+  },
+)
+
+test('a key that is used again is evicted last, and the others keep their order', () => {
+  const store = createKeyedStore<{ tokens: number; last: number }>(3)
+  for (const key of [1, 2, 3, 2, 4]) tryAcquireForKey(bucket, store, key, 1, 1, createDecision())
+  expect([1, 2, 3, 4].map((key) => peekState(store, key)?.tokens)).toEqual([undefined, 2, 3, 3])
 })
 
 test.each([

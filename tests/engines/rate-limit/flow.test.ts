@@ -57,17 +57,42 @@ const patient = { ...small, longestWait: 1 }
 
 // The first value of each edge is the number of the request.
 test.each([
-  ['a refill beyond the capacity', small, 12, 2, 'asks 7 2, reads 7 1 2, refills 7 5 4, caps 7 4 4, enough 7 4 2, takes 7 2, stores 7 2, allows 7 2'],
-  ['a clock that went back', small, 9, 2, 'asks 7 2, reads 7 1, refills 7 1, caps 7 1 4, lacks 7 1 2 0.5, refuses 7 1 0.5'],
+  [
+    'a refill beyond the capacity',
+    small,
+    12,
+    2,
+    'asks 7 2, reads 7 1 2, refills 7 5 4, caps 7 4 4, enough 7 4 2, takes 7 2, stores 7 2, allows 7 2',
+  ],
+  [
+    'a clock that went back',
+    small,
+    9,
+    2,
+    'asks 7 2, reads 7 1, refills 7 1, caps 7 1 4, lacks 7 1 2 0.5, refuses 7 1 0.5',
+  ],
   [
     'that clock in the naive bucket',
     naive,
     9,
     2,
-    'asks 7 1, reads 7 1 -1, refills 7 -1 -2, caps 7 -1 4, lacks 7 -1 1 1, storesAnyway 7 -1, overwrites 7 -1, refusesAfter 7 -1 1',
+    'asks 7 1, reads 7 1 -1, refills 7 -1 -2, caps 7 -1 4, lacks 7 -1 1 1, ' +
+      'storesAnyway 7 -1, overwrites 7 -1, refusesAfter 7 -1 1',
   ],
-  ['a reservation', patient, 10, 2, 'asks 7 2, reads 7 1, refills 7 1, caps 7 1 4, short 7 1 2 0.5, waits 7 0.5 1, owes 7 -1'],
-  ['too long a wait', patient, 10, 4, 'asks 7 4, reads 7 1, refills 7 1, caps 7 1 4, short 7 1 4 1.5, tooLong 7 1.5 1, refuses 7 1 0.5'],
+  [
+    'a reservation',
+    patient,
+    10,
+    2,
+    'asks 7 2, reads 7 1, refills 7 1, caps 7 1 4, short 7 1 2 0.5, waits 7 0.5 1, owes 7 -1',
+  ],
+  [
+    'too long a wait',
+    patient,
+    10,
+    4,
+    'asks 7 4, reads 7 1, refills 7 1, caps 7 1 4, short 7 1 4 1.5, tooLong 7 1.5 1, refuses 7 1 0.5',
+  ],
 ])('a bucket with one token at time 10 records %s', (_, config, now, cost, steps) => {
   const taken = createTrail<BucketEdge>()
   traceTokenBucket(config, { tokens: 1, last: 10 }, now, cost, 7, decision, taken)
@@ -76,7 +101,11 @@ test.each([
 
 test.each([
   ['together', 1, 'asks 7, readsUser 7, toAddress 7, toGlobal 7 Infinity, readsGlobal 7 8, toDecision 7 8, allows 7'],
-  ['together', 2, 'asks 7, readsUser 7 0 20, toAddress 7 0 20, toGlobal 7 Infinity, readsGlobal 7 7, toDecision 7 7, denies 7 0 20'],
+  [
+    'together',
+    2,
+    'asks 7, readsUser 7 0 20, toAddress 7 0 20, toGlobal 7 Infinity, readsGlobal 7 7, toDecision 7 7, denies 7 0 20',
+  ],
   ['asItGoes', 2, 'asks 7, readsUser 7 0 20, userDenies 7 0 20'],
 ] as const)('charging %s, request %i records the tightest of its key’s limits', (commit, count, steps) => {
   const log = (limit: number, window: number) => ({ kind: 'slidingLog', limit, window, edge: 'halfOpen' }) as const
