@@ -137,7 +137,8 @@ describe('an arrow', () => {
     ['**1.5**<br/>s.', ' It took the arrow “1.5 s”.'],
     ['word '.repeat(20), ''],
   ])('of a flowchart to a decision is told between the harms, with the reason “%s” if it fits', (reason, told) => {
-    const [six, seven] = ['The mechanism reached “a b c d e f”.', 'The mechanism reached “a b c d e f…”.']
+    const six = 'The mechanism reached “a b c d e f”.'
+    const seven = 'The mechanism reached “a b c d e f…”.'
     expect(tell('own', reason)).toEqual([
       { role: 'harm' },
       { role: 'response', part: 'own.toSix', title: six, text: six + told },
