@@ -104,14 +104,17 @@ function measureLegend(
 ): readonly number[] {
   const totals = showsTotals(props.lab, row) ? (samples[row.source]?.here.totals ?? {}) : undefined
   const factor = getChartUnitMultiplier(row.chart, props.lab.probes)
-  const valueWidth = ({ probe }: Series): number =>
+  const valueWidth = ({ probe }: Series, source: RowSource): number =>
     totals
       ? Math.max(textWidth('0.0'), textWidth(formatLegendValue(Math.round(totals[probe] ?? 0), 1)))
       : VALUE_WIDTH[
-          samples[row.source]?.values[probe]?.some((value) => Math.abs(value * factor) >= 1000) ? 'long' : 'short'
+          samples[source]?.values[probe]?.some((value) => Math.abs(value * factor) >= 1000) ? 'long' : 'short'
         ]
   const entries = [...own, ...(other ? [other] : [])].map(
-    (series) => ENTRY_FRAME + textWidth(series.label, PLAIN_SIZE) + valueWidth(series),
+    (series) =>
+      ENTRY_FRAME +
+      textWidth(series.label, PLAIN_SIZE) +
+      valueWidth(series, (series === other && row.peer) || row.source),
   )
   return totals ? [LEAD_WIDTH, ...entries] : entries
 }

@@ -89,7 +89,10 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
                 )}
               </b>
             </Place>
-            <Place box={[queue, top, service - queue + 1, 2 * half + 18]}>
+            <Place
+              box={[queue, top, service - queue + 1, 2 * half + 18]}
+              className={size.isNarrow ? 'loops-narrow-queue' : ''}
+            >
               <Queue
                 label={
                   <>
