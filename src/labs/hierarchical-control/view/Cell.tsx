@@ -12,6 +12,9 @@ import type { CellLayout } from './layout.ts'
 
 export const formatRate = (rate: number): string => formatQuantity(Math.round(rate), '/s')
 
+/** A narrower cell, in pixels, has room only for its number beside its quota. */
+const MIN_NAMED_PITCH = 88
+
 interface CellProps {
   readonly cell: CellAllocation
   readonly layout: CellLayout
@@ -41,7 +44,8 @@ export function Cell({ cell, children, layout, place, scale, settings: { rate, w
         className="hierarchy-cell"
         object={`cell${number}${demand > rate ? ' hotspot' : ''}`}
       >
-        <b className="scene-name">Cell {number}</b> {isExpired ? <b data-tone="failed">no lease</b> : quota}
+        <b className="scene-name">{pitch < MIN_NAMED_PITCH ? `#${number}` : `Cell ${number}`}</b>{' '}
+        {isExpired ? <b data-tone="failed">no lease</b> : quota}
       </Place>
       {!isNarrow && (
         <Place box={[left + 7, top + 20, 40, bottom - top - 22]}>
