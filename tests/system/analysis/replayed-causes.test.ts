@@ -8,7 +8,6 @@ import { createRunState } from '../../../src/experiment/run-state.ts'
 import { Dice } from '../../../src/system/drills/dice.ts'
 import { withTrigger } from '../../../src/system/drills/triggers.ts'
 import { UNLIMITED } from '../../../src/system/format/limits.ts'
-import { writeValues } from '../../../src/system/format/write.ts'
 import { sampleOf } from '../../sample.ts'
 import { plantIncident } from '../drills/scores.ts'
 import { start } from '../run.ts'
@@ -144,8 +143,7 @@ faults: [${faults}]`
 })
 
 test('a fix for retries side by side does not speak of layers', async () => {
-  // Fewer of the short requests, which are only victims, lower the cost.
-  const { causes, fixes } = await findFixes(writeValues(proxyRetries, { 'traffic.1.rate': 1 }), { seeds: 1 })
+  const { causes, fixes } = await findFixes(proxyRetries, { seeds: 1 })
   expect(fixes[0]).toMatchObject({
     label: 'Stop retrying from nginx (report) to api (report)',
     reason: expect.stringContaining('started up to 4 times'),

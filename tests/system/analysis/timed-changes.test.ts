@@ -86,13 +86,11 @@ faults:
 
 describe('the search for fixes', () => {
   test('keeps a reset of the replicas at its time, and its first fix lowers the losses', async () => {
-    // The same utilisation from a quarter of the requests lowers the cost.
-    const small = writeValues(scaledDown, { 'traffic.rate': 15, 'web.serviceTime': '400ms' })
-    const { fixes, spec, until } = await findFixes(small, { seeds: 1 }, [reset])
+    const { fixes, spec, until } = await findFixes(scaledDown, { seeds: 1 }, [reset])
     expect(parseSystem(spec).spec).toMatchObject({ services: [{ replicas: 4 }], faults: [reset] })
     expect(fixes.flatMap(({ set }) => Object.keys(set))).not.toContain('web.replicas')
-    const fixed = writeValues(small, fixes[0]!.set)
-    expect(harmOf(fixed, [reset], 2 * until)).toBeLessThan(0.9 * harmOf(small, [reset], 2 * until))
+    const fixed = writeValues(scaledDown, fixes[0]!.set)
+    expect(harmOf(fixed, [reset], 2 * until)).toBeLessThan(0.9 * harmOf(scaledDown, [reset], 2 * until))
   })
 
   test('fits a long drag into the faults, and ends it at its last value', async () => {
