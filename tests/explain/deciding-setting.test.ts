@@ -76,6 +76,7 @@ function decide(script: Script) {
 const SLOW = { openWait: 9000 }
 const USUAL = [{ openWait: 5000 }]
 const blame = (setting: string, harmless: number): Cause => ({ blames: [{ setting, harmless }], text: 'Blamed.' })
+const nearest = presetScenario(circuitBreaker, circuitBreaker.presets.at(-1)!.key).params
 const THREE_OTHERS = { arrivalRate: 3, workers: 9, queueRoom: 40 }
 const FOUR_CHANGES = '100:openWait=9000;110:callTimeout=900;120:windowCalls=11;130:probesToClose=3'
 
@@ -83,6 +84,11 @@ test.each<[string, Script, unknown]>([
   ['a setting that differs from the preset', { set: SLOW }, USUAL],
   ['one of four that differ', { set: { ...SLOW, ...THREE_OTHERS } }, USUAL],
   ['none of five', { set: { ...SLOW, ...THREE_OTHERS, serviceTime: 300 } }, undefined],
+  [
+    'the value of the nearest preset',
+    { set: { ...nearest, ...SLOW }, helps: { openWait: nearest['openWait']! } },
+    [{ openWait: nearest['openWait'] }],
+  ],
   ['the value before a change', { set: SLOW, acts: '100:openWait=8000', helps: SLOW }, [SLOW]],
   ['a switch', { set: { fallback: false }, helps: { fallback: true } }, [{ fallback: true }]],
   ['a choice', { set: { trip: 'rate' }, helps: { trip: 'count' } }, [{ trip: 'count' }]],

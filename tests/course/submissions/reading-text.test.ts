@@ -197,6 +197,7 @@ describe('a list', () => {
       'Link, Ann L1\nAnswer for Bo Kay L2\nTask AB L3\nTask ab L4',
       '1 Link, Ann/1, 2 Link, Ann/1, 3 Link, Ann/1, 4 Link, Ann/1',
     ],
+    ['Ann - (1.2) L1', '1 Ann/1'],
     ['Ann 1.2 Lee L1\nBo1.2 L1', '1 Ann 1.2 Lee/1, 2 Bo1.2/1'],
     ['L1 L2 Ann\nL1 bo', '1 Ann/2, 2 Ann/1'],
     ['Ann ann@a.org L1\nBo <bo@a.org> Kay L1', '1 Ann/1, 2 Bo  Kay/1'],

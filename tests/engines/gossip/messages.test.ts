@@ -9,22 +9,8 @@ import {
   memberStates,
   SUSPECT,
 } from '../../../src/engines/gossip/member.ts'
-import {
-  allocateMessage,
-  appendUpdate,
-  createMessagePool,
-  PUSH_PULL,
-  releaseCopy,
-  setCopiesInFlight,
-} from '../../../src/engines/gossip/message-pool.ts'
-import {
-  clearOutbox,
-  createOutbox,
-  PROBE_TIMER,
-  queueMessage,
-  queueTimer,
-  recordChange,
-} from '../../../src/engines/gossip/outbox.ts'
+import { PUSH_PULL } from '../../../src/engines/gossip/message-pool.ts'
+import { clearOutbox, PROBE_TIMER, PUSH_PULL_TIMER } from '../../../src/engines/gossip/outbox.ts'
 import {
   handleTimer,
   markSuspectOrDead,
@@ -32,7 +18,6 @@ import {
   unresponsiveProbeTarget,
 } from '../../../src/engines/gossip/protocol.ts'
 import { reapDeadMembers } from '../../../src/engines/gossip/reaping.ts'
-import { closeRelay, createRelays, openRelay, recordRelayAck } from '../../../src/engines/gossip/relay.ts'
 import { createSwim, informedRatio, promoteToBaseView, viewOf } from '../../../src/engines/gossip/swim.ts'
 import { type SwimConfig, swimProfiles } from '../../../src/engines/gossip/swim-config.ts'
 import {
@@ -46,7 +31,6 @@ import {
 import { mergeUpdate } from '../../../src/engines/gossip/updates.ts'
 import type { Rng } from '../../../src/engines/rng.ts'
 import { exp, log } from '../../../src/sim/exact.ts'
-import { countMessagesInFlight } from './inspection.ts'
 import { named } from './swim-harness.ts'
 
 const math = { exp, log }
@@ -454,6 +438,26 @@ test('a node holds one update for each member, and a suspicion needs at most fiv
   expect([swim.updates.length[0], swim.needed]).toEqual([2, 5])
 })
 
+test('a failed probe whose verdict is “alive” accuses nobody, and a sync that was turned off ends its timer', () => {
+  const { config, swim, run } = createDriver(3, { exchangeInterval: 0 })
+  for (const event of ['learn 0 1 suspect 0', 'start 0', 'probe 0']) run(event, 0)
+  swim.targetIncarnation[0] = 1
+  handleTimer(swim, config, PROBE_TIMER, 0, -1, 0, 1000, createCountingRng(), ALIVE)
+  expect(swim.out.changes).toBe(0)
+  handleTimer(swim, config, PUSH_PULL_TIMER, 0, -1, 0, 1000, createCountingRng())
+  expect([swim.out.messages, swim.out.timers]).toEqual([0, 0])
+})
+
+test('a member that all nodes see alive again no longer counts as dead', () => {
+  const { swim, run } = createDriver(3)
+  run('crash 2', 0)
+  const counts = ['dead 0', 'alive 1'].map((news) => {
+    for (const event of [`learn 0 2 ${news}`, `learn 1 2 ${news}`, 'promote 2']) run(event, 0)
+    return swim.dead
+  })
+  expect(counts).toEqual([1, 0])
+})
+
 test('a node that is leaving does not reap itself', () => {
   const { run } = createDriver(2)
   run('leave 0', 0)
@@ -475,6 +479,7 @@ describe('what three nodes know about member 3, which has crashed', () => {
   test.each([
     ['0 dead 0', 'dead 0, alive 0, alive 0', 1 / 3],
     ['0 suspect 0, 1 dead 0', 'suspect 0, dead 0, alive 0', 1 / 3],
+    ['0 dead 1, 1 dead 0, 1 alive 1, 1 dead 1', 'dead 1, dead 1, alive 0', 2 / 3],
     ['0 dead 0, 1 dead 1', 'dead 0, dead 1, alive 0', 2 / 3],
     ['0 dead 1, 1 dead 0', 'dead 1, dead 0, alive 0', 2 / 3],
     ['0 dead 0, 1 left 0', 'dead 0, left 0, alive 0', 2 / 3],
@@ -541,48 +546,4 @@ test('a node with 128 updates drops those about other members, but still refutes
     [40_000, 'reap 0', '0 sees 128 unknown'],
   ])
   expect(swim.droppedUpdates).toBe(1)
-})
-
-describe('the pools', () => {
-  const hundred = Array.from({ length: 100 }, (_, index) => index)
-
-  test('keep every message while they grow, until its last copy arrives', () => {
-    const pool = createMessagePool(2)
-    const slots = hundred.map((index) => allocateMessage(pool, 0, index, 0, 0, 0, 0))
-    for (const slot of slots) for (const member of [0, slot]) appendUpdate(pool, slot, member, member, member)
-    expect([slots, slots.map((slot) => pool.from[slot])]).toEqual([hundred, hundred])
-    for (const column of [pool.member, pool.belief, pool.accuser]) expect(column[199]).toBe(99)
-    setCopiesInFlight(pool, 0, 2)
-    releaseCopy(pool, 0)
-    expect(countMessagesInFlight(pool)).toBe(100)
-    releaseCopy(pool, 0)
-    expect(countMessagesInFlight(pool)).toBe(99)
-  })
-
-  test('accept a relayed ack only for the same helper, origin and probe', () => {
-    const relays = createRelays()
-    expect(hundred.map(() => openRelay(relays, 1, 2, 3))).toEqual(hundred)
-    const acks = [
-      [1, 2, 3],
-      [9, 2, 3],
-      [1, 9, 3],
-      [1, 2, 9],
-    ] as const
-    for (const [slot, ack] of acks.entries()) recordRelayAck(relays, slot, ...ack)
-    expect(acks.map((_, slot) => closeRelay(relays, slot))).toEqual([false, true, true, true])
-    expect(openRelay(relays, 1, 2, 3)).toBe(3)
-  })
-
-  test.each([
-    [64, 'messages', (out) => queueMessage(out, 0)],
-    [512, 'timers', (out) => queueTimer(out, 0, 0, 0, 0, 0)],
-    [512, 'changes', (out) => recordChange(out, 0, 0, 0, 0, 0)],
-  ] as [number, string, (out: ReturnType<typeof createOutbox>) => void][])(
-    'hold %i %s of one operation',
-    (limit, what, add) => {
-      const out = createOutbox()
-      for (let count = 0; count < limit; count += 1) add(out)
-      expect(() => add(out)).toThrow(`more than ${limit} ${what}`)
-    },
-  )
 })

@@ -3,6 +3,7 @@ import { createDecision, type RateLimitDecision } from '../../../src/engines/rat
 import { createKeyedStore, peekState } from '../../../src/engines/rate-limit/keyed-store.ts'
 import { algorithmOf, type LimiterConfig } from '../../../src/engines/rate-limit/limiter.ts'
 import { reconfigureKeys, tryAcquireForKey } from '../../../src/engines/rate-limit/per-key.ts'
+import { referenceWait } from '../../../src/engines/rate-limit/reference.ts'
 import { type TokenBucketConfig, waitForTokens } from '../../../src/engines/rate-limit/token-bucket.ts'
 import { limiter } from './samples.ts'
 
@@ -279,6 +280,14 @@ test.each([
   [0, 1, 1, 0],
 ])('at a rate of %d, a balance of %d reaches %d after %d', (rate, tokens, cost, wait) => {
   expect(waitForTokens(rate, tokens, 7, cost)).toBe(wait)
+})
+
+test.each([
+  [2, 2, 0],
+  [0, 1, 0],
+  [2, 0.5, 0.25],
+])('the naive wait at a rate of %d with %d tokens is %d', (rate, tokens, wait) => {
+  expect(referenceWait({ ...naiveBucket, rate }, { tokens, last: 0 })).toBe(wait)
 })
 
 // At this clock reading, adding a wait to it rounds to a quarter of a microsecond.
