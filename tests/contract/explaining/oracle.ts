@@ -16,13 +16,12 @@ import { SEED, sampleSize } from '../../sample.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import type { ContractRule } from '../rule.ts'
 import { thorough } from '../thorough.ts'
-import { drawDrags, drawPairs, drawPresetVisits, type Visit } from './pairs.ts'
+import { drawDrags, drawPairs, listPresetVisits, type Visit } from './pairs.ts'
 import { linkTo } from './stories.ts'
 
 // Why replays from a checkpoint, on the run's seed. The oracle replays from the start, and on further seeds.
 
 const SEEDS = [0, 1, 2]
-const PRESETS = 2
 const PAIRS = thorough ? 60 : sampleSize(3, 6)
 const DRAGS = thorough ? 20 : sampleSize(1, 2)
 const MAX_EVENTS = 60_000
@@ -179,8 +178,7 @@ export function ask(lab: AnyLab, { scenario, time }: Visit) {
 export const oracleRule: ContractRule = {
   name: 'Why is short, and a replay without what it blames loses most of the effect',
   *violations({ lab }) {
-    const visits = [...drawPresetVisits(lab, PRESETS), ...drawPairs(lab, PAIRS, SEED), ...drawDrags(lab, DRAGS, SEED)]
-    for (const visit of visits) {
+    for (const visit of [...listPresetVisits(lab), ...drawPairs(lab, PAIRS, SEED), ...drawDrags(lab, DRAGS, SEED)]) {
       const { caption, link, why } = ask(lab, visit)
       const text = (why.account ?? []).join(' ')
       const faults = [...testBlames(lab, visit, caption, why), ...findTextFaults(text)]

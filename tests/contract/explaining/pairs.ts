@@ -5,7 +5,6 @@ import { playSpeedOf } from '../../../src/contract/play.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { drawSequence } from '../../gestures.ts'
-import { sampleOf } from '../../sample.ts'
 import { listSliders, listStresses, listVariants, undo } from '../play.ts'
 import { drag, playParams, playScenario, virtualTime } from '../play-session.ts'
 import { presetsOf, startRun } from '../running.ts'
@@ -43,8 +42,8 @@ function askBy(
   return { name, scenario, time: troubled ?? (reached || Math.floor(run.now)) }
 }
 
-export const drawPresetVisits = (lab: AnyLab, count: number): readonly Visit[] =>
-  sampleOf(presetsOf(lab), count).map(({ name, scenario }) =>
+export const listPresetVisits = (lab: AnyLab): readonly Visit[] =>
+  presetsOf(lab).map(({ name, scenario }) =>
     askBy(lab, name, scenario, 500 * playSpeedOf(lab), PRESET_SECONDS * 1000 * playSpeedOf(lab), true),
   )
 
