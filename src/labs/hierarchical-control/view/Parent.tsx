@@ -41,7 +41,7 @@ export function Parent({ allocation: { cells, now }, layout, place, settings, sp
   const isDown = cells.every(({ isConnected }) => !isConnected)
   const role = {
     handed: `${isNarrow ? 'leases' : 'leases quotas'} every ${formatDuration(reportEvery)}`,
-    own: 'sets quotas once',
+    own: isNarrow ? 'sets quotas' : 'sets static quotas',
     central: isNarrow ? 'checks requests' : 'checks every request',
   }
   const port: Point = [width / 2, parent + size / 2]

@@ -101,7 +101,7 @@ export function CacheSystem(props: LabViewProps & CacheViewProps) {
               </QueueKey>
             </Place>
             {lock && <LockNode system={system} at={[at.lock, road]} size={size.isNarrow ? 28 : 36} />}
-            <Database {...props} at={[store, road]} size={at.database} />
+            <Database {...props} at={[store, road]} size={at.database} overhang={size.isNarrow ? 4 : 16} />
           </>
         )
       }}

@@ -18,10 +18,12 @@ const ASPECT = 1.55
 interface DatabaseProps extends LabViewProps, CacheViewProps {
   readonly at: Point
   readonly size: number
+  /** How far, in pixels, the note below it may reach to each side. */
+  readonly overhang: number
 }
 
 /** Shows a cell per query. Selecting one shows its reader and age, and opens the Why panel. */
-export function Database({ at, compact, onWhy, params, size, system: { cells, now } }: DatabaseProps) {
+export function Database({ at, compact, onWhy, overhang, params, size, system: { cells, now } }: DatabaseProps) {
   const { each, event, read, running, signs, since, stores, wasted } = cells
   const [cursor, onMove] = useState(-1)
   const cores = Number(params['cores'])
@@ -71,7 +73,11 @@ export function Database({ at, compact, onWhy, params, size, system: { cells, no
           {...(params['database'] === 'up' ? { value: 'down', label: 'Take down' } : { value: 'up', label: 'Restore' })}
         />
       </Place>
-      <Place box={[at[0] - size / 2 - 4, at[1] + size / 2 + 1, size + 8]} className="herd-load" tone={tone}>
+      <Place
+        box={[at[0] - size / 2 - overhang, at[1] + size / 2 + 1, size + 2 * overhang]}
+        className="herd-load"
+        tone={tone}
+      >
         {health === 'down' ? health : note}
       </Place>
     </>
