@@ -11,12 +11,13 @@ const reportOf = (...statuses: string[]) => ({
   },
 })
 
-test('a report lists the missed mutants, and scores only those that were tried', () => {
+test('a report lists the missed mutants, and scores only those that got a verdict', () => {
   const report = reportOf('Killed', 'Timeout', 'Killed', 'Survived', 'NoCoverage', 'CompileError', 'Ignored')
   expect(formatReport(report).split('\n')).toEqual([
+    'a.ts:2  a < b  →  a <= b  (timed out, and is not counted)',
     'a.ts:2  a < b  →  a <= b',
     'a.ts:2  a < b  →  a <= b  (never ran)',
-    'The tests caught 3 of 5 mutants (60%).',
+    'The tests caught 2 of 4 mutants (50%).',
   ])
 })
 

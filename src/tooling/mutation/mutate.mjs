@@ -75,7 +75,7 @@ const configureStryker = (targets, tests, isSampled) => ({
   tsconfigFile: 'none',
   disableTypeChecks: false,
   cleanTempDir: 'always',
-  // A mutant that times out counts as caught, which a busy machine must not cause. Endless loops are stopped sooner.
+  // A mutant that times out gets no verdict, so the limit allows for a busy machine. Endless loops are stopped sooner.
   timeoutMS: tests.some(needsVitest) ? 120_000 : 30_000,
   dryRunTimeoutMinutes: 30,
   logLevel: 'warn',

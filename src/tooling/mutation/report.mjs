@@ -4,8 +4,9 @@
  * @typedef {{ files: Record<string, { source: string, mutants: Mutant[] }> }} Report Stryker's JSON report.
  */
 
-const CAUGHT = ['Killed', 'Timeout']
 const MISSED = ['Survived', 'NoCoverage']
+/** @type {Record<string, string>} */
+const REMARKS = { NoCoverage: '  (never ran)', Timeout: '  (timed out, and is not counted)' }
 const MAX_CODE_LENGTH = 90
 
 /** @param {string} code */
@@ -21,25 +22,26 @@ function toOneLine(code) {
 function describeChange(source, { location: { start, end }, replacement, status }) {
   const lines = source.split('\n').slice(start.line - 1, end.line)
   const original = [...lines.slice(0, -1), lines.at(-1)?.slice(0, end.column - 1)].join('\n').slice(start.column - 1)
-  return `${toOneLine(original)}  →  ${toOneLine(replacement)}${status === 'NoCoverage' ? '  (never ran)' : ''}`
+  return `${toOneLine(original)}  →  ${toOneLine(replacement)}${REMARKS[status] ?? ''}`
 }
 
 /**
  * Lists the mutants that the tests missed, and then the score. Mutants outside a sample, or that crashed the test
- * runner, count on neither side.
+ * runner, count on neither side. Nor does one that timed out, because a busy machine can cause that.
  *
  * @param {Report} report
  */
 export function formatReport({ files }) {
-  const missed = Object.entries(files).flatMap(([file, { mutants, source }]) =>
+  const listed = Object.entries(files).flatMap(([file, { mutants, source }]) =>
     mutants
-      .filter(({ status }) => MISSED.includes(status))
+      .filter(({ status }) => MISSED.includes(status) || status === 'Timeout')
       .toSorted((a, b) => a.location.start.line - b.location.start.line)
       .map((mutant) => `${file}:${mutant.location.start.line}  ${describeChange(source, mutant)}`),
   )
-  const caught = Object.values(files).flatMap(({ mutants }) => mutants.filter(({ status }) => CAUGHT.includes(status)))
-  const total = caught.length + missed.length
-  if (total === 0) return 'These files have no mutants.'
+  const statuses = Object.values(files).flatMap(({ mutants }) => mutants.map(({ status }) => status))
+  const caught = statuses.filter((status) => status === 'Killed')
+  const total = caught.length + statuses.filter((status) => MISSED.includes(status)).length
+  if (total === 0) return listed.join('\n') || 'These files have no mutants.'
   const score = `The tests caught ${caught.length} of ${total} mutants (${Math.floor((100 * caught.length) / total)}%).`
-  return [...missed, score].join('\n')
+  return [...listed, score].join('\n')
 }
