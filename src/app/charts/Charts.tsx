@@ -28,6 +28,9 @@ import { type Timeline, useTimeline } from './use-timeline.ts'
 
 const NONE: ReadonlySet<string> = new Set()
 
+/** The other run's legend changes only with its plot, so a live one beside it would count a longer time. */
+const hasLiveLegends = ({ beside, isLive, playing }: ChartsProps): boolean => isLive === true && !(playing && beside)
+
 /** The timeline: the actions above a lab's rows. They share one time range and one cursor. */
 export default function Charts(props: ChartsProps) {
   const { lab, detail, cursor, playing, position, view } = props
@@ -86,7 +89,7 @@ export default function Charts(props: ChartsProps) {
         shown={timeline.shown[id]!}
         newest={newest}
         current={cursor === undefined && source === 'own' ? readSeries(lab, row, props.readings) : undefined}
-        isLive={cursor === undefined && source === 'own' && props.isLive === true}
+        isLive={cursor === undefined && source === 'own' && hasLiveLegends(props)}
         at={at}
         overshoots={overshoots}
         isPointed={cursor !== undefined}

@@ -8,6 +8,7 @@ export class RedrawScheduler {
   readonly #redraws = new Map<string, () => void>()
   readonly #hidden = new Set<string>()
   #drawnAt: Millis = -Infinity
+  #hasWaited = false
 
   register(key: string, redraw: () => void): void {
     this.#redraws.set(key, redraw)
@@ -29,9 +30,14 @@ export class RedrawScheduler {
     for (const redraw of this.#redraws.values()) redraw()
   }
 
-  /** Reports new data at wall-clock time `now`. A playing run may skip it, because more will follow. */
-  redrawVisible(now: Millis, playing: boolean): void {
+  /**
+   * Reports new data at wall-clock time `now`. A playing run may skip it, because more will follow. If the data of a
+   * comparison's other run trails, it waits for one more report, so that both runs are drawn up to the same time.
+   */
+  redrawVisible(now: Millis, playing: boolean, isOtherBehind = false): void {
     if (playing && now - this.#drawnAt < MIN_REDRAW_INTERVAL) return
+    this.#hasWaited = playing && isOtherBehind && !this.#hasWaited
+    if (this.#hasWaited) return
     this.#drawnAt = now
     for (const [key, redraw] of this.#redraws) if (!this.#hidden.has(key)) redraw()
   }

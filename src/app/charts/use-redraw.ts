@@ -1,5 +1,6 @@
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 import type { RedrawScheduler } from './redraw-scheduler.ts'
+import type { Timeline } from './use-timeline.ts'
 
 /** Wall-clock milliseconds without new data after which a paused run is considered idle. */
 const IDLE_DELAY_MS = 400
@@ -8,10 +9,10 @@ const IDLE_DELAY_MS = 400
  * Redraws the charts with the frame that brings their samples. Off-screen charts follow once the run is idle, because
  * screen readers can still reach their legends.
  */
-export function useRedraw(scheduler: RedrawScheduler, playing: boolean, samples: unknown): void {
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `samples` signals new data
+export function useRedraw(scheduler: RedrawScheduler, playing: boolean, samples: Timeline['samples']): void {
   useLayoutEffect(() => {
-    scheduler.redrawVisible(performance.now(), playing)
+    const { other, own } = samples
+    scheduler.redrawVisible(performance.now(), playing, own && other && other.here.time < own.here.time)
     if (playing) return
     const rested = setTimeout(() => scheduler.redrawAll(), IDLE_DELAY_MS)
     return () => clearTimeout(rested)

@@ -144,6 +144,17 @@ function chartColumn() {
   return { scheduler, drawn, redrawAt }
 }
 
+test('a playing comparison waits for the other run’s samples, but only once', () => {
+  const { drawn, scheduler } = chartColumn()
+  const report = (now: number, isOtherBehind: boolean, playing = true) => {
+    scheduler.redrawVisible(now, playing, isOtherBehind)
+    return drawn.splice(0).join('')
+  }
+  expect([report(0, true), report(10, false)]).toEqual(['', 'ab'])
+  expect([report(250, true), report(500, true)]).toEqual(['', 'ab'])
+  expect(report(510, true, false)).toBe('ab')
+})
+
 test('charts redraw together, at most every 200 ms during playback and always when paused', () => {
   const { redrawAt } = chartColumn()
   expect([redrawAt(0, true), redrawAt(199, true), redrawAt(200, true), redrawAt(201, false)]).toEqual([

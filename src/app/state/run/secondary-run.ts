@@ -82,6 +82,8 @@ export class SecondaryRun {
   /** The scenario that the worker currently has. */
   #shown: Scenario | undefined
   #detailed = Number.NEGATIVE_INFINITY
+  /** The primary run's chart data when this run last asked for its own. */
+  #matched: Session['detail']
   /** The scopes and the speed that the latest frame covers. */
   #scopes: Session['scopes'] | undefined
   #speed: number | undefined
@@ -172,12 +174,13 @@ export class SecondaryRun {
     return stale || scopes !== this.#scopes || speed !== this.#speed ? { kind: 'inspect' } : undefined
   }
 
+  /** During playback, chart data follows the primary run's, so that both charts end at one time. A drag sends too many. */
   #isDetailDue(): boolean {
     const session = useSession.getState()
     return (
       !session.playing ||
       selectOwner(session) === 'clip' ||
-      performance.now() - this.#detailed >= getDetailInterval(doChartsLag())
+      (session.detail !== this.#matched && performance.now() - this.#detailed >= getDetailInterval(doChartsLag()) / 2)
     )
   }
 
@@ -191,7 +194,10 @@ export class SecondaryRun {
     this.#scopes = first.scopes
     this.#speed = first.speed
     const detail = this.#isDetailDue() ? toChartWindow(first.view) : undefined
-    if (detail) this.#detailed = performance.now()
+    if (detail) {
+      this.#detailed = performance.now()
+      this.#matched = first.detail
+    }
     this.#client.send(command, detail, first.labView, first.scopes, first.speed).then(
       (frame) => {
         if (this.#closed) return
