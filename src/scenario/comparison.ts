@@ -196,6 +196,7 @@ export function describeUnfinished(lab: AnyLab, own: CaptionedRun, other: Captio
   // A broken guarantee keeps a caption's tone for good, so waiting would change nothing.
   const isFailing = ({ caption, outcome }: CaptionedRun): boolean =>
     caption.tone === 'failed' && !gains.some(([key, { isViolation }]) => isViolation && outcome.figures[key]! > 0)
-  if (isFailing(own)) return 'Your run is still failing, so these figures are not final.'
+  // The mechanism itself may be what refuses the work, so the note does not blame the user's run.
+  if (isFailing(own)) return 'The incident is not over, so these figures are not final.'
   return isFailing(other) ? 'The other run is still failing, so these figures are not final.' : ''
 }

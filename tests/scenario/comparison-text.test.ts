@@ -260,7 +260,7 @@ test.each<[OtherRun, Values, Partial<ResolvedRun>, string]>([
 
 test.each<[Values, string, string, string]>([
   [{}, 'fine', 'fine', ''],
-  [{ failed: [9, 9] }, 'failed', 'failed', 'Your run is still failing'],
+  [{ failed: [9, 9] }, 'failed', 'failed', 'The incident is not over'],
   [{ lost: [1, 0] }, 'failed', 'failed', 'The other run is still failing'],
   [{ lost: [0, 1] }, 'caution', 'failed', ''],
 ])('with %o and captions of the tones %s and %s, the table notes “%s”', (values, ownTone, otherTone, note) => {
