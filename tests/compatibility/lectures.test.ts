@@ -30,18 +30,27 @@ const releases = await loadFixtures('lectures', async () => ({
     since: '1000',
     slide: 2,
   }),
+  beat: withDisplayOptions('/circuit-breaker/play?acts=4000:kill&at=9000', { walkthrough: '4000', slide: '2.3' }),
   lessons: Object.fromEntries(
     await Promise.all(labsWithLesson.map(async (lab) => [lab, await listSlideRanges(lab)] as const)),
   ),
 }))
 
-describe.each(releases)('lectures of %s', (_, { incident, lessons }) => {
+describe.each(releases)('lectures of %s', (_, { beat, incident, lessons }) => {
   test('a link to an incident keeps its slide and the start of its comparison', async () => {
     expect(await readProgram(`#${incident}`)).toMatchObject({
       topics: [{ kind: 'incident', incident: '4000', since: '1000' }],
       slide: '2',
     })
   })
+
+  if (beat)
+    test('a link to a beat opens the third beat of the second chapter', async () => {
+      const program = await readProgram(`#${beat}`)
+      const chapters = [2, 4].map((length) => ({ beats: Array.from({ length }, () => ({ role: 'effect' })) }))
+      const slides = listSlides([{ ...program.topics[0], chapters, titles: [...'abcdefg'] }])
+      expect(slides[findOpeningSlide(slides, program).index]).toMatchObject({ kind: 'beat', section: 1, beat: 4 })
+    })
 
   test.each(Object.entries(lessons))('%s: a link to a slide opens in the same step', async (lab, ranges) => {
     for (const [step, slides] of Object.entries(ranges))

@@ -145,3 +145,20 @@ export const sampleExampleRun: SavedRun = {
 }
 
 export const sampleSpeech: Partial<Preferences> = { announcesCaptions: false }
+
+const SHARED_LINK = '/circuit-breaker/play?acts=4000:kill&at=9000&say=Why+did+it+open%3F'
+
+/** A run that began as someone else's link, for each kind of comparison that `otherRun` names, by history entry. */
+export const sampleReceivedRuns: Readonly<Record<string, SavedRun>> = {
+  action: { ...shownRun, received: SHARED_LINK, comparison: { kind: 'action', episode: 'kill 1', onlyEnd: true } },
+  restored: { ...shownRun, received: SHARED_LINK, comparison: { kind: 'restored' } },
+  part: { ...shownRun, received: SHARED_LINK, comparison: { kind: 'without', part: 'unnoticed', from: 4000 } },
+}
+
+export const sampleReceivedLastRun: Progress['left'] = { ...sampleLastRun, received: SHARED_LINK }
+
+/** The tasks of a homework, as `lab/task`. */
+export const sampleHomework = ['circuit-breaker/1.3', 'circuit-breaker/challenge-outage', 'gossip/6.2']
+
+/** The address to which a lecture returns. */
+export const sampleWayBack = `#${LINK}`

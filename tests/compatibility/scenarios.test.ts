@@ -24,6 +24,15 @@ function samples(): Record<string, SharedScenario> {
     'changes in Play': plain({ ...presetScenario(lab, 'play'), acts: [{ at: 2000, set: { connectionErrors: 0.5 } }] }),
     'without the mechanism': { ...plain(presetScenario(lab, 'play')), without: true },
     'without an action': { ...plain(presetScenario(lab, 'play')), otherRun: { kind: 'action', episode: 'kill 1' } },
+    'without an action’s end': {
+      ...plain(presetScenario(lab, 'play')),
+      otherRun: { kind: 'action', episode: 'kill 2', onlyEnd: true },
+    },
+    'with the mechanism restored': { ...plain(presetScenario(lab, 'play')), otherRun: { kind: 'restored' } },
+    'without a part, from a time': {
+      ...plain(presetScenario(labById('gossip'), 'play')),
+      otherRun: { kind: 'without', part: 'unnoticed', from: 4000 },
+    },
     'Before and After': { ...plain(presetScenario(lab, 'play')), versus: { openWait: 2000 }, tuning: 'openWait' },
     'packed acts': plain({ ...base, acts: manyActs }),
     'user design': plain(withDesign(lab, base, lab.designSlot!.reference)),

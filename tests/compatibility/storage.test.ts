@@ -9,6 +9,7 @@ import {
   sampleColumns,
   sampleComparedRuns,
   sampleExampleRun,
+  sampleHomework,
   sampleLastRun,
   sampleLayout,
   sampleLesson,
@@ -17,11 +18,14 @@ import {
   sampleOtherSystem,
   samplePreferences,
   sampleProgress,
+  sampleReceivedLastRun,
+  sampleReceivedRuns,
   sampleSequence,
   sampleSpeech,
   sampleSystem,
   sampleTabRun,
   sampleVisits,
+  sampleWayBack,
 } from './samples.ts'
 import { readInput } from './system-files.ts'
 
@@ -256,6 +260,25 @@ describe.each(await loadFixtures('example-run', writeExample))('the stored examp
     expect(dump(localStorage)).toEqual(local)
   })
 })
+
+async function writeReceivedWork(): Promise<BrowserData> {
+  const page = await loadPage()
+  page.saveReceivedWork()
+  flushWrites()
+  return { local: dump(localStorage), session: dump(sessionStorage), historyState: history.state }
+}
+
+test.each(await loadFixtures('received-work', writeReceivedWork))(
+  'received runs, the homework and a lecture’s way back of %s are loaded',
+  async (_, released) => {
+    expect((await loadPage(released)).loadedReceivedWork()).toEqual({
+      runs: sampleReceivedRuns,
+      lastRun: sampleReceivedLastRun,
+      homework: sampleHomework.join(),
+      wayBack: sampleWayBack,
+    })
+  },
+)
 
 test('records of cfa346f, whose keys have no site path, are loaded', async () => {
   const page = await loadPage({ local: legacy })

@@ -5,6 +5,7 @@ import { importNotes, useNotes } from '../../src/app/features/course/notebook/st
 import { saveAnswer, saveSolution } from '../../src/app/features/course/outline/saved-work.ts'
 import { editSequence, useSequences } from '../../src/app/features/sharing/present/store.ts'
 import { savedSymptomInputs } from '../../src/app/features/site/symptoms/store.ts'
+import { readWayBack, storeWayBack } from '../../src/app/state/lecture/address.ts'
 import { getHistoryEntryId, getSavedRun, saveRunForEntry } from '../../src/app/state/page/history.ts'
 import { persistPreferences, setPreferences, usePreferences } from '../../src/app/state/storage/preferences.ts'
 import {
@@ -27,6 +28,7 @@ import {
   sampleEarlierVersions,
   sampleExampleRun,
   sampleGoals,
+  sampleHomework,
   sampleLastRun,
   sampleLayout,
   sampleLesson,
@@ -35,6 +37,8 @@ import {
   sampleOtherSystem,
   samplePreferences,
   sampleProgress,
+  sampleReceivedLastRun,
+  sampleReceivedRuns,
   sampleSequence,
   sampleSpeech,
   sampleSteps,
@@ -42,6 +46,7 @@ import {
   sampleTabConflict,
   sampleTabRun,
   sampleVisits,
+  sampleWayBack,
 } from './samples.ts'
 
 persistPreferences()
@@ -158,6 +163,21 @@ export function saveExample(): void {
   saveRunForEntry(getHistoryEntryId(), sampleExampleRun)
   setPreferences(sampleSpeech)
 }
+
+/** Saves runs that began as a shared link, the homework that the learner follows, and a lecture's way back. */
+export function saveReceivedWork(): void {
+  for (const [entry, run] of Object.entries(sampleReceivedRuns)) saveRunForEntry(entry, run)
+  recordLastRun(sampleReceivedLastRun)
+  setPreferences({ homework: sampleHomework.join() })
+  storeWayBack(sampleWayBack)
+}
+
+export const loadedReceivedWork = (): object => ({
+  runs: Object.fromEntries(Object.keys(sampleReceivedRuns).map((entry) => [entry, getSavedRun(entry)])),
+  lastRun: useProgress.getState().left,
+  homework: usePreferences.getState().homework,
+  wayBack: readWayBack(),
+})
 
 export const loadedComparisons = (): object =>
   Object.fromEntries(Object.keys(sampleComparedRuns).map((entry) => [entry, getSavedRun(entry)]))

@@ -1,9 +1,12 @@
+// @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest'
 import { checkAnswers } from '../../src/api/index.ts'
-import { encodeHandInLink, unpackHandIn } from '../../src/course/answers/hand-in-link.ts'
+import { homeworkLink } from '../../src/app/features/course/outline/homework.ts'
+import { encodeHandInLink, readAssigned, unpackHandIn } from '../../src/course/answers/hand-in-link.ts'
 import { decodeMergeEdits, encodeMergeEdits, type MergeEdits } from '../../src/labs/gossip/view/merge-edits.ts'
 import { parseDisplayOptions, withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
 import { loadFixtures } from './fixtures.ts'
+import { sampleHomework } from './samples.ts'
 import { readInput } from './system-files.ts'
 
 const backup = JSON.parse(readInput('backup.json'))
@@ -33,5 +36,22 @@ describe.each(releases)('links with work of %s', (_, { evening, merge }) => {
 
   test('a view’s edits are read from a link', () => {
     expect(decodeMergeEdits(parseDisplayOptions(merge).edits!)).toEqual(mergeEdits)
+  })
+})
+
+const homeworkReleases = await loadFixtures('homework', () => ({
+  assignment: homeworkLink(sampleHomework),
+  handIn: encodeHandInLink(backup.name, backup.progress.labs, sampleHomework),
+}))
+
+describe.each(homeworkReleases)('homework of %s', (_, { assignment, handIn }) => {
+  test('the link that assigns it lists its tasks under the same key', () => {
+    expect(homeworkLink(sampleHomework)).toBe(assignment)
+  })
+
+  test('the link that hands it in holds the assigned tasks and the answers', () => {
+    const unpacked = unpackHandIn(new URLSearchParams(handIn.split('?')[1]).get('answer')).backup
+    expect(readAssigned(unpacked)).toEqual(sampleHomework)
+    expect(JSON.parse(unpacked)).toMatchObject(backup)
   })
 })
