@@ -123,23 +123,32 @@ export function listAffectedTests(changed) {
   return tests.filter((test) => folders.includes(posix.dirname(test)) || listModules(test).some(isAffected))
 }
 
+/** Hundreds of tests import a module such as `base/units.ts`, and most of them only to prepare another subject. */
+const MAX_DIRECT_TESTS = 10
+
 /**
- * Lists the test files that load a source file, in the closest folder of `tests/` that mirrors its path. If there are
- * none, lists those that import it, themselves or through a helper.
+ * Lists the test files that import a source file, those in the most similar folder first. Then come those that load it
+ * indirectly, in the closest folder of `tests/` that mirrors its path. If there are none of either kind, lists those that
+ * import it through a helper.
  *
  * @param {string} source
  * @returns {readonly string[]}
  */
 export function listNearestTests(source) {
   const tests = listTestFiles()
-  const loadsSource = (/** @type {string} */ test) => listModules(test).includes(source)
-  /** @type {(folder: string) => readonly string[]} */
-  const listMirrored = (folder) => {
-    const found = folder.includes('/') ? tests.filter((test) => test.startsWith(`${folder}/`) && loadsSource(test)) : []
-    return found.length > 0 || !folder.includes('/') ? found : listMirrored(posix.dirname(folder))
+  const folders = posix.dirname(source).replace(/^src/, 'tests').split('/')
+  /** The number of leading folders that a test's path shares with the source's mirror, including `tests`. */
+  const closenessOf = (/** @type {string} */ test) =>
+    folders.findLastIndex((_, index) => test.startsWith(`${folders.slice(0, index + 1).join('/')}/`)) + 1
+  const importsSource = (/** @type {string} */ test) => {
+    const { imported, onDemand } = readMentionedPaths(test)
+    return [...imported, ...onDemand].includes(source)
   }
-  const mirrored = listMirrored(posix.dirname(source).replace(/^src/, 'tests'))
-  return mirrored.length > 0 ? mirrored : tests.filter((test) => listModules(test, 'tests/').includes(source))
+  const direct = tests.filter(importsSource).sort((a, b) => closenessOf(b) - closenessOf(a))
+  const nearby = tests.filter((test) => closenessOf(test) > 1 && listModules(test).includes(source))
+  const closest = Math.max(...nearby.map(closenessOf))
+  const found = [...direct.slice(0, MAX_DIRECT_TESTS), ...nearby.filter((test) => closenessOf(test) === closest)]
+  return found.length > 0 ? [...new Set(found)] : tests.filter((test) => listModules(test, 'tests/').includes(source))
 }
 
 /** @param {string} test */

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -46,6 +46,19 @@ test.each([
   ['does not load it', 'src/base/units.ts', 'tests/base/table.test.ts', false],
 ])('a test that %s is among the nearest of %s (%s): %s', (_, source, file, expected) => {
   expect(listNearestTests(source).includes(file)).toBe(expected)
+})
+
+test('a test that imports a file comes first, also from another folder', () => {
+  const source = 'src/experiment/design-questions.ts'
+  const imports = listNearestTests(source).map((file) => readFileSync(file, 'utf8').includes(`/${source}'`))
+  expect(listNearestTests(source)).toContain('tests/design/reading.test.ts')
+  expect(imports).toEqual(imports.toSorted().toReversed())
+})
+
+test('of the many tests that import a shared module, only a few from other folders are chosen', () => {
+  const nearest = listNearestTests('src/base/units.ts')
+  expect(nearest[0]).toMatch(/^tests\/base\//)
+  expect(nearest.filter((file) => !file.startsWith('tests/base/')).length).toBeLessThan(10)
 })
 
 test('the changes since a revision include later commits, edits, deletions and new files', () => {
