@@ -1,4 +1,4 @@
-import type { Millis } from '../base/units.ts'
+import { formatEventTime, type Millis } from '../base/units.ts'
 import type { Caption } from '../contract/caption.ts'
 import type { LabComparison, Situation } from '../contract/comparison.ts'
 import { designOf } from '../contract/design/design-slot.ts'
@@ -159,7 +159,11 @@ function explainPair(
   outcome: RunOutcome,
   previous?: WithoutAccount,
 ): WithoutAccount {
-  const { lab, name, other, scenario } = resolved
+  const { lab, name, other, removedAt = 0, scenario } = resolved
+  if (removedAt > own.position.time)
+    return toPlainAccount(
+      `The other run keeps ${name} until ${formatEventTime(removedAt)}, so both runs are the same so far.`,
+    )
   if (other.kind === 'action') return explainAction(resolved, other, own, outcome, previous)
   if (other.kind === 'without' && other.part === undefined)
     return explainWithout(resolved, comparison, own, outcome, previous)

@@ -30,6 +30,8 @@ export interface ResolvedRun {
   readonly lab: AnyLab
   /** The totals count from this time, when either run last changed its strategy. */
   readonly since: Millis
+  /** Set if the other run has the mechanism until this time. */
+  readonly removedAt?: Millis
   /** Set if the other run lacks one of the user's faults. */
   readonly isFault?: boolean
 }
@@ -80,7 +82,8 @@ function removeMechanism(lab: AnyLab, scenario: Scenario, from: Millis, time: Mi
   if (Object.keys(set).some((key) => lab.params[key].restarts || lab.params[key].replays)) return run
   const removal = [...(Object.keys(set).length > 0 ? [{ at: from, set }] : []), ...(act ? [{ at: from, do: act }] : [])]
   const acts = [...scenario.acts.filter(isEarlier), ...removal, ...whole.acts.filter((each) => !isEarlier(each))]
-  return { ...run, scenario: { ...scenario, acts }, title: `${run.title} from ${formatEventTime(from)}` }
+  const title = `${run.title} from ${formatEventTime(from)}`
+  return { ...run, scenario: { ...scenario, acts }, title, removedAt: from }
 }
 
 /** Returns some settings together with those that they push along. */
@@ -133,13 +136,14 @@ function changeSettings(lab: AnyLab, scenario: Scenario, overrides: ParamValues,
   const own = paramsAt(lab, scenario, time)
   const names = listDiffering(lab, own, other)
   // The user's run may have had other values for a while, and the same ones now.
-  const wasChanged = (key: string): boolean =>
-    scenario.params[key] !== other[key] || scenario.acts.some(({ at, set }) => at <= time && set?.[key] !== undefined)
+  const setAt = (key: string): Millis | undefined =>
+    scenario.acts.findLast(({ at, set }) => at <= time && set?.[key] !== undefined)?.at
+  const wasChanged = (key: string): boolean => scenario.params[key] !== other[key] || setAt(key) !== undefined
   const held = Object.keys(overrides).filter(
     (key) => key !== DESIGN && Object.hasOwn(lab.params, key) && own[key] === other[key] && wasChanged(key),
   )
   const name = nameSettings(lab, [...names, ...held], other, own)
-  const ownName = nameSettings(lab, names, own, other, true)
+  const ownName = nameSettings(lab, [...names, ...held.filter(setAt)], own, other, true, setAt)
   return {
     scenario: varied,
     name,

@@ -1,4 +1,5 @@
 // Names the settings in which two runs differ, for their titles.
+import { formatEventTime, type Millis } from '../base/units.ts'
 import { formatList } from '../base/word-list.ts'
 import { DESIGN, designOf } from '../contract/design/design-slot.ts'
 import { describeSetting } from '../contract/display/tuning-text.ts'
@@ -24,15 +25,23 @@ function nameDesign(design: string, rival: string, isOwn: boolean): string {
   return `${isOwn || rival === '' ? 'your' : 'other'} ${isCode(design) ? 'code' : 'design'}`
 }
 
-/** Names what one of two runs has where they differ. */
+/**
+ * Names what one of two runs has where they differ. `setAt` gives the time of a value that was set during the run:
+ * "recovery timeout at 30 s from 00:20.0".
+ */
 export function nameSettings(
   lab: AnyLab,
   names: readonly string[],
   run: ParamValues,
   rival: ParamValues,
   isOwn = false,
-) {
+  setAt?: (name: string) => Millis | undefined,
+): string {
   const design = designOf(run) === designOf(rival) ? [] : [nameDesign(designOf(run), designOf(rival), isOwn)]
-  const named = [...design, ...names.map((name) => describeSetting(lab, name, run[name]!))]
+  const settings = names.map((name) => {
+    const time = setAt?.(name)
+    return describeSetting(lab, name, run[name]!) + (time ? ` from ${formatEventTime(time)}` : '')
+  })
+  const named = [...design, ...settings]
   return named.length > 0 ? formatList(named) : ''
 }

@@ -24,6 +24,7 @@ import {
   specScenario,
   type TrialConfig,
 } from './scenario.ts'
+import { checkOtherRun } from './valid-other-run.ts'
 import {
   collectErrors,
   declaredParam,
@@ -40,7 +41,7 @@ import {
 /** A valid scenario and the repairs that were needed to make it valid. */
 export interface ValidationResult extends ScenarioErrors {
   readonly shared: SharedScenario
-  /** Values that were valid on their own but had to change to fit other parameters or code, as sentences. */
+  /** Changes that are no errors, as sentences, such as that of a value which had to fit other parameters or code. */
   readonly adjustments: readonly string[]
   /** A notice about values that earlier releases clamped, unless the scenario is known to be newer. */
   readonly formerlyClamped: readonly string[]
@@ -76,12 +77,9 @@ export function validateScenario(raw: RawScenario, named: AnyLab): ValidationRes
   const position = validPosition(raw.position, report)
   const breakpoints = validConditions(raw.breakpoints, 'breakpoint', (text) => parseCondition(activeLab, text), report)
   const scenario: Scenario = { lab: lab.id, semantics: lab.semantics, seed, params, acts }
-  const shared = {
-    scenario,
-    ...(position ? { position } : {}),
-    breakpoints,
-    ...validStudy(raw, activeLab, scenario, report),
-  }
+  const study = validStudy(raw, activeLab, scenario, report)
+  const { otherRun, warnings } = checkOtherRun(raw.otherRun, activeLab, report)
+  const shared = { scenario, ...(position && { position }), breakpoints, ...study, ...(otherRun && { otherRun }) }
   return {
     shared,
     errors,
@@ -91,6 +89,7 @@ export function validateScenario(raw: RawScenario, named: AnyLab): ValidationRes
       ...listReplacedSettings(lab, params).map(
         ({ name, from, to }) => `Changed ${name} from ${from} to ${to}, which code needs.`,
       ),
+      ...warnings,
     ],
     formerlyClamped: raw.semantics === lab.semantics || isSystem(lab) ? [] : formerlyClamped(lab, explicit),
     corrections: correctionsSince(savedSemantics(raw.semantics, lab, report), lab, shared),
@@ -193,28 +192,13 @@ function validStudy(raw: RawScenario, lab: AnyLab, scenario: Scenario, report: E
   const versus = raw.versus !== undefined && validVersus(raw, lab, scenario, report)
   const without = validWithout(raw.without, lab, report)
   const tuning = validTuning(raw.tuning, lab, versus, report)
-  const otherRun = raw.otherRun !== undefined && validOtherRun(raw.otherRun, lab, report)
   return {
     ...(goals.length > 0 && { goals }),
     ...(trial && { trial }),
     ...(versus && { versus }),
     ...(without && { without }),
     ...(tuning && { tuning }),
-    ...(otherRun && { otherRun }),
   }
-}
-
-function validOtherRun(raw: unknown, { play }: AnyLab, report: ErrorReporter): Study['otherRun'] {
-  const { kind, episode, onlyEnd, part, from }: Readonly<Record<string, unknown>> = { ...(raw as object) }
-  const isPart = part === undefined || Object.keys(play?.without.furtherGains ?? {}).includes(part as string)
-  const isTime = from === undefined || (typeof from === 'number' && from >= 0)
-  if (play && kind === 'restored') return { kind }
-  if (play && kind === 'action' && typeof episode === 'string')
-    return { kind, episode, ...(onlyEnd === true && { onlyEnd }) }
-  if (play && kind === 'without' && isPart && isTime)
-    return { kind, ...(part !== undefined && { part: part as string }), ...(from !== undefined && { from }) }
-  report('“otherRun” must be of the kind without, restored or action, with a valid part, time or episode', IGNORED)
-  return undefined
 }
 
 function validTuning(raw: unknown, lab: AnyLab, versus: unknown, report: ErrorReporter): string | undefined {

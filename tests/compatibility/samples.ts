@@ -2,7 +2,7 @@
 // unless the serialised name is preserved. Add values for new fields, but do not change existing values.
 
 import type { Note } from '../../src/app/features/course/notebook/notebook.ts'
-import type { SavedRun } from '../../src/app/state/page/history.ts'
+import type { SavedRun } from '../../src/app/state/page/saved-run.ts'
 import type { Preferences } from '../../src/app/state/storage/preferences.ts'
 import type { LabProgress, Progress } from '../../src/course/answers/progress.ts'
 import type { TaskAnswer } from '../../src/course/model/course-task.ts'

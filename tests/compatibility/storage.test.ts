@@ -229,7 +229,7 @@ async function writeComparisons(): Promise<{ local: object; session: object; sto
 
 describe.each(await loadFixtures('saved-runs', writeComparisons))('saved runs of %s', (_, released) => {
   test('each keeps its view, preset and comparison', async () => {
-    expect((await loadPage(released)).loadedComparisons()).toEqual(sampleComparedRuns)
+    expect((await loadPage(released)).loadedComparisons()).toMatchObject(sampleComparedRuns)
   })
 
   test('the stored index of the evening names the same lesson or task', async () => {

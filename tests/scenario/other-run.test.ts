@@ -331,13 +331,56 @@ test.each<Exclude<OtherRun, { kind: 'settings' }>>([
   })
 })
 
-test.each(['kind=other', 'kind=action', 'kind=without;part=x', 'kind=without;from=-1', ''])(
-  'otherRun=%s is reported and ignored',
-  (value) => {
-    const { notices, shared } = read(`gossip/play?otherRun=${value}`)
-    expect([shared.otherRun, notices.join()]).toEqual([undefined, expect.stringContaining('“otherRun” must be')])
-  },
-)
+test.each([
+  ['', 'kind', 1],
+  ['kind=other', 'kind', 1],
+  ['kind=action', 'episode', 1],
+  ['kind=without;part=x', 'part', 1],
+  ['kind=without;from=-1', 'from', 1],
+  ['kind=without;from=soon', 'from', 1],
+  // 0.13.0 accepted these, so they must not make the CLI reject the scenario.
+  ['kind=without;from=1e999', 'from', 0],
+  ['kind=without;from=10000000001', 'from', 0],
+  ['kind=action;episode=crash 1;onlyEnd=yes', 'onlyEnd', 0],
+])('otherRun=%s is ignored, and the notice names “%s”', (value, field, errorCount) => {
+  const { errors, notices, shared } = read(`gossip/play?otherRun=${value}`)
+  expect([shared.otherRun, errors.length]).toEqual([undefined, errorCount])
+  expect(notices.join()).toContain(`“${field}” in “otherRun” must be`)
+})
+
+test.each([
+  ['kind=without;from=0', ''],
+  ['kind=without;from=10000000000', ''],
+  ['kind=action;episode=crash 1;onlyEnd=false', ''],
+  ['kind=without;form=3000', '“form”'],
+  ['kind=restored;from=3000', '“from”'],
+])('otherRun=%s opens, and names the unused field %j', (value, field) => {
+  const { errors, notices, shared } = read(`gossip/play?otherRun=${value}`)
+  expect([shared.otherRun?.kind, errors]).toEqual([value.split(/[=;]/)[1], []])
+  expect(notices).toEqual(field ? [expect.stringContaining(field)] : [])
+})
+
+test.each([
+  [22_001, true],
+  [5000, false],
+])('at 22 s, a mechanism that goes at %i ms is still in both runs: %s', async (from, isLater) => {
+  const { account } = await compare('circuit-breaker/play?acts=5000:kill;14000:heal&at=22000', {
+    kind: 'without',
+    from,
+  })
+  expect(/keeps the breaker until .*, so both runs are the same so far/.test(account.text)).toBe(isLater)
+})
+
+test.each([
+  ['20000:openWait=30000', 19_000, 'Your run: recovery timeout at 4 s'],
+  ['20000:openWait=30000', 40_000, 'Your run: recovery timeout at 30 s from 00:20.0'],
+  ['9000:openWait=30000;20000:openWait=1000', 40_000, 'Your run: recovery timeout at 1 s from 00:20.0'],
+  ['0:openWait=30000', 40_000, 'Your run: recovery timeout at 30 s'],
+])('after %s, the title at %i ms is “%s”', (acts, time, title) => {
+  const { lab, scenario } = read(`circuit-breaker/play?openWait=4000&acts=${acts}`)
+  const { ownTitle } = resolveOtherRun(lab, scenario, { kind: 'settings', overrides: { openWait: 1000 } }, time)
+  expect(ownTitle.replace(/\s/g, ' ')).toBe(title)
+})
 
 test('a fault that only saves messages makes nothing better', async () => {
   const { account, rows } = await compare('gossip/play?acts=5000:crash&at=40000', {

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { findViewTab } from '../../../src/contract/display/layout.ts'
 import { listEpisodes } from '../../../src/scenario/episodes.ts'
+import { withSettings } from '../../../src/scenario/scenario.ts'
 import { sampleSize } from '../../sample.ts'
 import { follow, page, unload } from './page.ts'
 
@@ -222,6 +223,53 @@ test('Undo, and ending the comparison after a reload, return from another incide
   app.stopComparing()
   await showFrames(4)
   expect(readScreen()).toEqual({ ...tuned, versus: undefined, tuning: undefined })
+})
+
+const RETUNED = {
+  ...BREAKER,
+  link: '#/circuit-breaker/play?acts=3000:kill;8000:failuresToOpen=3;12000:heal;25000:openWait=2000&at=25000',
+}
+
+test.each<[Gesture[], number]>([
+  [['Compare', 'reload'], 1],
+  [['Compare', 'reload', 'Compare'], 2],
+  [['Compare', 'setting', 'Compare', 'reload', 'reload'], 1],
+  [['Compare', 'Undo', 'Redo', 'reload'], 1],
+  [['go to 9 s', 'Compare', 'reload'], 1],
+])('after %j, Undo returns the run with its timed changes', async (gestures, steps) => {
+  const screens = await perform(RETUNED, gestures)
+  expect(frame().scenario.acts).toHaveLength(2)
+  for (let step = 0; step < steps; step += 1) await navigate(app.undo)
+  expect(readScreen()).toEqual(screens[gestures.indexOf('Compare')])
+})
+
+const CHANGED_ON_THE_WAY = {
+  ...BREAKER,
+  link: '#/circuit-breaker/play?acts=3000:kill;12000:heal;20000:openWait=30000;22000:kill&at=40000&versus=openWait=1000',
+}
+
+test('a drag that replaces a timed change during a comparison can be undone after a reload', async () => {
+  const [before] = await perform(CHANGED_ON_THE_WAY, ['setting', 'reload'])
+  await navigate(app.undo)
+  expect(readScreen()).toEqual(before)
+})
+
+test.each<[Gesture[]]>([[[]], [['go to 9 s']]])(
+  'after %j, Swap is not offered if the other run could not have the timed change',
+  async (gestures) => {
+    const screens = await perform(CHANGED_ON_THE_WAY, [...gestures, 'Swap'])
+    expect([app.canSwap(app.state()), screens.at(-1)]).toEqual([false, screens.at(-2)])
+  },
+)
+
+test.each([
+  'circuit-breaker/play?acts=3000:kill;8000:failuresToOpen=3;12000:heal&at=25000&versus=openWait=1000',
+  // The button changes the setting in both runs.
+  'circuit-breaker/play?acts=3000:kill&at=25000&versus=backend=slow',
+])('Swap exchanges the runs of %s, and back', async (link) => {
+  const [before, once, twice] = await perform({ ...BREAKER, link: `#/${link}` }, ['Swap', 'Swap'])
+  expect(once?.scenario).toEqual(withSettings(before!.scenario, before!.versus!))
+  expect([twice?.scenario, twice?.versus]).toEqual([before?.scenario, before?.versus])
 })
 
 test('closing returns from another incident to the user’s own, with the settings chosen meanwhile', async () => {

@@ -297,3 +297,38 @@ test('a setting that is changed before the first frame reaches the run and its a
   await until(() => expect(here.state().frame?.params['arrivalRate']).toBe(17))
   await until(() => expect(location.hash).toContain('arrivalRate'))
 })
+
+const TIMED = '/circuit-breaker/play?acts=3000:kill;8000:failuresToOpen=3;12000:heal&failuresToOpen=9&at=25000'
+const REPLAYED = {
+  run: '/circuit-breaker/play?acts=3000:kill;12000:heal&failuresToOpen=3&at=25000&versus=failuresToOpen=9',
+  comparison: {
+    kind: 'tuning',
+    tuning: {
+      before: { failuresToOpen: 9 },
+      setting: 'failuresToOpen',
+      replaced: { params: { failuresToOpen: 9 }, acts: [{ at: 8000, set: { failuresToOpen: 3 } }] },
+    },
+  },
+}
+
+test.each([
+  ['in Replay', REPLAYED, 1],
+  [
+    'in another incident',
+    { run: '/circuit-breaker/play?at=900', comparison: { ...REPLAYED.comparison, ownRun: TIMED } },
+    1,
+  ],
+  ['in an example', { run: '/circuit-breaker/outage?at=900', origin: REPLAYED }, 2],
+])('a tab that 0.12.0 left %s can undo to the run with its timed changes', async (_, stored, steps) => {
+  history.pushState({ place: 'old' }, '', '#/circuit-breaker/play')
+  sessionStorage.setItem('setpoint.runs /', JSON.stringify({ old: stored }))
+  const here = await page()
+  await until(() => expect(here.state().frame).toBeDefined())
+  expect(here.state().past).toHaveLength(steps)
+  for (let step = 0; step < steps; step += 1) here.undo()
+  await until(() => expect(here.run().acts?.map(({ at }) => at)).toEqual([3000, 8000, 12_000]))
+  expect(here.state()).toMatchObject({
+    comparison: { kind: 'none' },
+    frame: { position: { time: 25_000 }, scenario: { params: { failuresToOpen: 9 } } },
+  })
+})

@@ -1,7 +1,7 @@
 import { parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import type { LinkTarget } from '../../../scenario/sharing/codec.ts'
 import type { FileReadResult } from '../../../scenario/sharing/file.ts'
-import type { SavedRun } from '../page/history.ts'
+import type { SavedRun } from '../page/saved-run.ts'
 import { setSpeed } from '../run/playback.ts'
 import { fetchLabCore } from '../session/loaded-labs.ts'
 import { setSentence, setUndoHistory, showNotice, showTextNotice } from '../session/session.ts'

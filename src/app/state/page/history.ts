@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { tryParseJson } from '../../../base/json.ts'
-import { dictionary, salvage } from '../../../base/salvage.ts'
+import { salvage } from '../../../base/salvage.ts'
 import type { Millis } from '../../../base/units.ts'
 import { exampleOf } from '../../../contract/example.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
@@ -10,7 +10,7 @@ import { encodeLink, encodeShortLink, type LinkTarget, readLink } from '../../..
 import { type FileReadResult, parseScenarioFile, serializeScenarioFile } from '../../../scenario/sharing/file.ts'
 import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
 import { type NoticeAction, onBeforeReload, recoveryActions } from '../../ui/recovery.ts'
-import { NO_COMPARISON, toLinkFields } from '../session/comparison.ts'
+import { toLinkFields } from '../session/comparison.ts'
 import { useDrag } from '../session/dragged.ts'
 import { isStepUnchanged, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
@@ -24,53 +24,9 @@ import { readStoredText, storeText, toScopedKey } from '../storage/storage.ts'
 import { toAbsoluteUrl } from './address.ts'
 import { openDialog } from './dialogs.ts'
 import { usePanels } from './panels.ts'
+import { type SavedRun, type StoredSnapshot, savedRunsSchema } from './saved-run.ts'
 import { takeSnapshot } from './snapshot.ts'
 import { atIncidentStart, describeView } from './view-link.ts'
-
-const values = v.record(v.string(), v.union([v.number(), v.string(), v.boolean()]))
-const furthest = v.optional(v.number())
-const text = v.optional(v.string())
-const tuning = { setting: text, base: v.optional(values) }
-const wayBack = { ownRun: text, furthest }
-const editing = v.optional(v.picklist(['first', 'second']))
-const comparisonSchema = v.union([
-  v.object({ kind: v.picklist(['none', 'without', 'restored']), part: text, from: v.optional(v.number()) }),
-  v.object({ kind: v.literal('action'), episode: v.string(), onlyEnd: v.optional(v.literal(true)) }),
-  v.object({ kind: v.literal('settings'), overrides: values, editing, ...tuning, ...wayBack }),
-  // Releases up to 0.12.0 stored a comparison of settings that had a trade-off in this form.
-  v.pipe(
-    v.object({ kind: v.literal('tuning'), tuning: v.object({ before: values, ...tuning }), ...wayBack }),
-    v.transform(({ tuning: { before, ...tuned }, ...rest }) => ({
-      ...rest,
-      ...tuned,
-      kind: 'settings' as const,
-      overrides: before,
-    })),
-  ),
-])
-
-/** A snapshot as it is stored. Releases up to 0.8.0 stored no view, preset or comparison, and up to 0.11.0 no `furthest`. */
-interface StoredSnapshot {
-  /** The run's link, or its scenario file if the link would be too long. */
-  readonly run: string
-  readonly speed: number
-  readonly furthest?: Millis | undefined
-  readonly view?: string | undefined
-  readonly preset?: string | undefined
-  readonly comparison?: Session['comparison'] | undefined
-  readonly received?: string | undefined
-}
-
-/** The run of a history entry. */
-export interface SavedRun extends StoredSnapshot {
-  readonly playing: boolean
-  /** The run from which this example was opened. It is the one undo step that survives a reload. */
-  readonly origin?: StoredSnapshot | undefined
-  /** Index of the lesson step that the run belonged to. */
-  readonly lessonStep?: number | undefined
-  /** Not stored, so a reload loses it. */
-  readonly undoHistory?: Pick<Session, 'past' | 'future'>
-}
 
 /** The shortest time between two updates of the URL. Safari throws after 100 calls of `replaceState` in 30 s. */
 const URL_INTERVAL: Millis = 400
@@ -79,23 +35,6 @@ const MAX_SAVED_RUNS = 20
 
 const tab = (): Storage => sessionStorage
 const KEY = 'setpoint.runs'
-const storedSnapshot = {
-  run: v.string(),
-  speed: v.optional(v.pipe(v.number(), v.gtValue(0)), 1),
-  furthest,
-  view: v.optional(v.string()),
-  preset: v.optional(v.string()),
-  comparison: v.optional(comparisonSchema),
-  received: text,
-}
-const runsSchema = dictionary<SavedRun>(
-  v.object({
-    ...storedSnapshot,
-    playing: v.optional(v.boolean(), false),
-    origin: v.optional(v.object(storedSnapshot)),
-    lessonStep: v.optional(v.number()),
-  }),
-)
 
 /** Saved runs by history entry id, oldest first. Loaded lazily from session storage. */
 let runs: Readonly<Record<string, SavedRun>> | undefined
@@ -128,7 +67,7 @@ export const getSavedRun = (entryId: string): SavedRun | undefined => loadSavedR
 export const listSavedRuns = (): readonly SavedRun[] => Object.values(loadSavedRuns())
 
 function loadSavedRuns(): Readonly<Record<string, SavedRun>> {
-  runs ??= salvage(runsSchema, tryParseJson(readStoredText(toScopedKey(KEY), tab) ?? '{}')).value ?? {}
+  runs ??= salvage(savedRunsSchema, tryParseJson(readStoredText(toScopedKey(KEY), tab) ?? '{}')).value ?? {}
   return runs
 }
 
@@ -215,30 +154,13 @@ export function saveRunAs(entryId: string): void {
   if (!lab || !snapshot) return
   const stored = toStored(snapshot, session)
   const before = exampleOf(lab, snapshot.preset) && findExampleOrigin(lab, past)
-  const origin = before && toStored(before, session)
+  const [origin, replaced] = [
+    before,
+    past.findLast(({ isReplaced, scenario }) => isReplaced && scenario.lab === lab.id),
+  ].map((step) => step && toStored(step, session))
   recordLastRun({ lab: lab.id, link: stored.run, at: snapshot.position.time, received: stored.received })
   const lessonStep = useLesson.getState().active?.index
-  saveRunForEntry(entryId, { ...stored, origin, playing, lessonStep, undoHistory: { past, future } })
-}
-
-/** Returns the undo history of a saved run. After a reload, that is only the way back from an example. */
-export function readUndoHistory({ undoHistory, origin }: SavedRun, labs: readonly AnyLab[]): SavedRun['undoHistory'] {
-  const read = origin && parseSavedRun(origin, labs)
-  if (undoHistory || !origin || read?.kind !== 'lab') return undoHistory
-  const { scenario, position = { time: 0, event: 0 } } = read.shared
-  const { comparison = NO_COMPARISON, furthest = 0, preset, received, speed, view = '' } = origin
-  const step = {
-    scenario,
-    position,
-    comparison,
-    furthest,
-    preset,
-    received,
-    speed,
-    view,
-    change: 'opening the example',
-  }
-  return { past: [step], future: [] }
+  saveRunForEntry(entryId, { ...stored, origin, replaced, playing, lessonStep, undoHistory: { past, future } })
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import { createRunLink } from '../page/bookmark.ts'
-import { listSavedRuns, parseSavedRun, type SavedRun } from '../page/history.ts'
+import { listSavedRuns, parseSavedRun } from '../page/history.ts'
+import type { SavedRun } from '../page/saved-run.ts'
 import { keepStepAsOwnRun } from '../run/run.ts'
 import { useLesson } from '../session/lesson.ts'
 import { useSession } from '../session/session.ts'

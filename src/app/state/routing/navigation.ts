@@ -20,8 +20,6 @@ import {
   listSavedRuns,
   parseSavedRun,
   persistCurrentRun,
-  readUndoHistory,
-  type SavedRun,
   saveCurrentRun,
   saveRunAs,
   saveRunForEntry,
@@ -30,6 +28,8 @@ import {
 } from '../page/history.ts'
 import { playLink } from '../page/lab-links.ts'
 import { closeSideTool, showCourseItem, usePanels } from '../page/panels.ts'
+import type { SavedRun } from '../page/saved-run.ts'
+import { readUndoHistory } from '../page/stored-undo.ts'
 import { resetStudy } from '../run/compare.ts'
 import { explainTransition, explainTransitionAt } from '../run/inspection.ts'
 import { PLAYBACK_SPEEDS, setSpeed, suspendPlayback } from '../run/playback.ts'
@@ -179,7 +179,7 @@ async function loadLabOfVisit(name: string, { link, saved }: Visit): Promise<Les
   const isLessonAddress = /[?&]lesson=/.test(link) || (name !== SYSTEM && link === `#/${name}`)
   const isLesson = !isEmbedded && (saved ? saved.lessonStep !== undefined : isLessonAddress)
   const [lab, opener] = await Promise.all([
-    fetchLabFor(name, link + (saved?.run ?? '') + (saved?.origin?.run ?? '')),
+    fetchLabFor(name, [link, saved?.run, saved?.origin?.run, saved?.replaced?.run].join('')),
     isLesson ? loadLessonOpener(name) : undefined,
   ])
   if (!lab) await fetchLabs()

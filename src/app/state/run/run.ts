@@ -16,6 +16,7 @@ import { PLAY } from '../../../contract/play.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { asSystem, isSystem } from '../../../contract/system/lab.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
+import { serializeActs } from '../../../scenario/act-text.ts'
 import { withFreedSettings } from '../../../scenario/run.ts'
 import {
   findMatchingPreset,
@@ -214,14 +215,17 @@ export function openPreset(lab: AnyLab, key?: string, change?: string): Promise<
 }
 
 /** Pushes the current or pending run onto the undo stack. Repeats within one drag are merged unless `separate` is set. */
-export function pushUndoStep(change: string, { lab = useSession.getState().lab, separate = false } = {}): void {
+export function pushUndoStep(
+  change: string,
+  { lab = useSession.getState().lab, separate = false, isReplaced = false } = {},
+): void {
   const run = takeSnapshot()
   if (!run || lab?.id !== useSession.getState().lab?.id || run.scenario.lab !== lab?.id) return
   interruptLoans('edit')
   const { past } = useSession.getState()
   const before = past.at(-1)
   const again = before !== undefined && before === openStep && before.change === change
-  const step = again ? before : { ...run, change }
+  const step = again ? before : { ...run, change, isReplaced }
   openStep = separate ? undefined : step
   if (again) return
   // When the undo history is full, it keeps the step that returns from an example to the user's run.
@@ -337,8 +341,8 @@ function tune(values: ParamValues): boolean {
   const isHeld = ([key, value]: [string, ParamValue]): boolean =>
     scenario.params[key] === value && scenario.acts.every(({ set }) => set?.[key] === undefined)
   if (Object.entries(values).every(isHeld)) return true
-  pushUndoStep(lab.params[name].label)
   const { after, tuning } = retune(lab, scenario, comparison, values)
+  pushUndoStep(lab.params[name].label, { isReplaced: serializeActs(after.acts) !== serializeActs(scenario.acts) })
   showVariation(after, { ...comparison, ...tuning })
   return true
 }
@@ -425,7 +429,7 @@ function moveInHistory(from: 'past' | 'future', to: 'past' | 'future'): void {
   const targetLab = step && [lab, ...useLoadedLabs.getState().labs].find((item) => item?.id === step.scenario.lab)
   if (!targetLab || !run || !step) return
   closeUndoStep()
-  const here: UndoStep = { ...run, change: step.change }
+  const here: UndoStep = { ...run, change: step.change, isReplaced: step.isReplaced }
   useSession.setState({ [from]: state[from].slice(0, -1), [to]: [...state[to], here] })
   const text = specOf(step.scenario.params)
   if (

@@ -2,7 +2,6 @@
 import { rememberLast } from '../../../base/remember.ts'
 import type { Millis } from '../../../base/units.ts'
 import { DESIGN } from '../../../contract/design/design-slot.ts'
-import { paramsAt } from '../../../scenario/run.ts'
 import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 import { pick } from '../../../scenario/setting-changes.ts'
 import { planTuning } from '../../../scenario/tune/plan.ts'
@@ -34,19 +33,28 @@ export function compareSettings(): void {
     compareWith({})
     return
   }
-  pushUndoStep('comparing', { separate: true })
+  pushUndoStep('comparing', { separate: true, isReplaced: true })
   showVariation(tuned.after, { kind: 'settings', ...tuned.tuning }, run.position.time, run.furthest)
   if (playing) play()
 }
 
-/** Gives each run the settings of the other. */
+/**
+ * Whether the two runs can be exchanged. The other run has its settings from the start, so it cannot stand for a run in
+ * which one of them changes.
+ */
+export function canSwap(session: Session): boolean {
+  const overrides = getTuning(session)?.overrides
+  const acts = (getPendingOpenCommand() ?? session.frame)?.scenario.acts ?? []
+  return overrides !== undefined && acts.every(({ set = {} }) => Object.keys(set).every((name) => !(name in overrides)))
+}
+
+/** Exchanges the two runs, if they can be. */
 export function swapRuns(): void {
   const session = useSession.getState()
   const tuning = getTuning(session)
-  if (!tuning) return
+  if (!tuning || !canSwap(session)) return
   varyRun('swapping the runs', ({ furthest, position, scenario }) => {
-    const own = { [DESIGN]: '', ...paramsAt(session.lab!, scenario, position.time) }
-    const overrides = pick(own, (name) => name in tuning.overrides)
+    const overrides = pick({ [DESIGN]: '', ...scenario.params }, (name) => name in tuning.overrides)
     const swapped = withSettings(scenario, tuning.overrides)
     const params = pick(swapped.params, (name) => name !== DESIGN || swapped.params[name] !== '')
     return {

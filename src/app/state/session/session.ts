@@ -42,6 +42,8 @@ export interface Snapshot {
 export interface UndoStep extends Snapshot {
   /** Label of the change, such as "Arrival rate" or "Burst". */
   readonly change: string
+  /** Set if a comparison replaced this run's timed changes of settings. The latest such step survives a reload. */
+  readonly isReplaced?: boolean | undefined
 }
 
 /** What the rest of the page knows of a walkthrough, which has rewound the run. */

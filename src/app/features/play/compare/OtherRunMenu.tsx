@@ -7,7 +7,7 @@ import { listEpisodes } from '../../../../scenario/episodes.ts'
 import { listRemovable, resolveOtherRun } from '../../../../scenario/other-run.ts'
 import type { OtherRun } from '../../../../scenario/scenario.ts'
 import { compare, stopComparing } from '../../../state/run/compare.ts'
-import { canTune, compareSettings, swapRuns } from '../../../state/run/tuning.ts'
+import { canSwap, canTune, compareSettings, swapRuns } from '../../../state/run/tuning.ts'
 import { useComparison } from '../../../state/session/other-run.ts'
 import { type Session, useSession, useSessionItems } from '../../../state/session/session.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
@@ -48,6 +48,7 @@ function close(): void {
 export function OtherRunMenu({ lab }: { readonly lab: AnyLab }) {
   const title = useComparison(({ resolved }) => resolved?.title ?? 'Other run')
   const kind = useSession(({ comparison }) => comparison.kind)
+  const isSwappable = useSession(canSwap)
   const [removables, setRemovables] = useState<readonly Removable[]>([])
   useEffect(() => {
     loadComparison(lab.id).then((declared) => setRemovables(declared.removables ?? []), console.warn)
@@ -77,7 +78,7 @@ export function OtherRunMenu({ lab }: { readonly lab: AnyLab }) {
         }
       />
       <span data-picture="out">
-        {kind === 'settings' && (
+        {isSwappable && (
           <button type="button" className="button small" data-hint="Continue with the other run" onClick={swapRuns}>
             Swap
           </button>

@@ -1,0 +1,92 @@
+// The layout in which a tab stores the runs of its history entries.
+import * as v from 'valibot'
+import { dictionary } from '../../../base/salvage.ts'
+import type { Millis } from '../../../base/units.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import type { Session } from '../session/session.ts'
+
+/** A snapshot as it is stored. Releases up to 0.8.0 stored no view, preset or comparison, and up to 0.11.0 no `furthest`. */
+export interface StoredSnapshot {
+  /** The run's link, or its scenario file if the link would be too long. */
+  readonly run: string
+  readonly speed: number
+  readonly furthest?: Millis | undefined
+  readonly view?: string | undefined
+  readonly preset?: string | undefined
+  readonly comparison?: Session['comparison'] | undefined
+  readonly received?: string | undefined
+  /** The initial settings and timed changes that the comparison replaced. Only releases up to 0.12.0 recorded them so. */
+  readonly replacedSettings?: Pick<Scenario, 'params' | 'acts'> | undefined
+}
+
+/** The run of a history entry. `origin` and `replaced` are the undo steps that survive a reload. */
+export interface SavedRun extends StoredSnapshot {
+  readonly playing: boolean
+  /** The run from which this example was opened. */
+  readonly origin?: StoredSnapshot | undefined
+  /** The latest run whose timed changes of settings a comparison replaced. */
+  readonly replaced?: StoredSnapshot | undefined
+  /** Index of the lesson step that the run belonged to. */
+  readonly lessonStep?: number | undefined
+  /** Not stored, so a reload loses it. */
+  readonly undoHistory?: Pick<Session, 'past' | 'future'>
+}
+
+const values = v.record(v.string(), v.union([v.number(), v.string(), v.boolean()]))
+const time = v.optional(v.number())
+const text = v.optional(v.string())
+const tuning = { setting: text, base: v.optional(values) }
+const wayBack = { ownRun: text, furthest: time }
+const editing = v.optional(v.picklist(['first', 'second']))
+const replacedSettings = v.optional(
+  v.object({ params: values, acts: v.array(v.object({ at: v.number(), set: values })) }),
+)
+const comparisonSchema = v.union([
+  v.object({ kind: v.picklist(['none', 'without', 'restored']), part: text, from: time }),
+  v.object({ kind: v.literal('action'), episode: v.string(), onlyEnd: v.optional(v.literal(true)) }),
+  v.object({ kind: v.literal('settings'), overrides: values, editing, ...tuning, ...wayBack }),
+  // Releases up to 0.12.0 stored a comparison of settings that had a trade-off in this form.
+  v.object({
+    kind: v.literal('tuning'),
+    tuning: v.object({ before: values, replaced: replacedSettings, ...tuning }),
+    ...wayBack,
+  }),
+])
+
+const snapshotFields = {
+  run: v.string(),
+  speed: v.optional(v.pipe(v.number(), v.gtValue(0)), 1),
+  furthest: time,
+  view: text,
+  preset: text,
+  comparison: v.optional(comparisonSchema),
+  received: text,
+  replacedSettings,
+}
+
+/** Converts a comparison of the kind `tuning`, if the snapshot has one. */
+function upgradeTuning<Stored extends { readonly comparison?: v.InferOutput<typeof comparisonSchema> | undefined }>({
+  comparison,
+  ...stored
+}: Stored): Omit<Stored, 'comparison'> & Pick<StoredSnapshot, 'comparison' | 'replacedSettings'> {
+  if (comparison?.kind !== 'tuning') return { ...stored, comparison }
+  const { tuning: old, ...rest } = comparison
+  const { before: overrides, replaced, ...tuned } = old
+  return { ...stored, comparison: { ...rest, ...tuned, kind: 'settings', overrides }, replacedSettings: replaced }
+}
+
+const undoStep = v.optional(v.pipe(v.object(snapshotFields), v.transform(upgradeTuning)))
+
+/** Saved runs by the ID of their history entry. */
+export const savedRunsSchema = dictionary<SavedRun>(
+  v.pipe(
+    v.object({
+      ...snapshotFields,
+      playing: v.optional(v.boolean(), false),
+      origin: undoStep,
+      replaced: undoStep,
+      lessonStep: v.optional(v.number()),
+    }),
+    v.transform(upgradeTuning),
+  ),
+)
