@@ -137,6 +137,9 @@ const replaceNumber = (quantity: string, unit: Unit, rounded: string, exact: str
 /** Formats a count with a singular or plural noun: "1 call", "3 calls". */
 export const formatCount = (count: number, noun: string): string => addNoun(formatNumber(count), noun)
 
+/** Formats how often something happened: "once", "twice", "21 times". */
+export const formatTimes = (count: number): string => ({ 1: 'once', 2: 'twice' })[count] ?? formatCount(count, 'times')
+
 /** Chooses the singular or plural form of a word for a count. */
 export const pluralize = (count: number, one: string, many: string): string => (count === 1 ? one : many)
 

@@ -95,7 +95,10 @@ export interface Experiment<P extends Params = Params> {
    * that says what did not happen. It gets what each step observed, and then what the whole experiment did.
    */
   explainMiss?(...seen: Observation<P>[]): string | false
-  /** Answers the question from the same observations. About 100 characters leave room to name a setting that differs. */
+  /**
+   * Answers the lab's question from the same observations: the rule in words, and then what this run showed. It has at
+   * most 175 characters and two numbers, and so has the sentence of `explainMiss`.
+   */
   conclude(...seen: Observation<P>[]): string
   /** One or two notes, from the same observations. */
   notes?(...seen: Observation<P>[]): readonly ConclusionNote[]

@@ -14,12 +14,20 @@ const open = (id: string, offset = 0) => new HintFollower(labs.find((lab) => lab
 
 const visits = SEEDS.flatMap((offset) => [0.5, 1, 2].map((pace) => ({ offset, pace })))
 
-function expectConclusion({ progress }: HintFollower): void {
-  expect(progress).toHaveProperty('conclusion', expect.stringMatching(/\d/))
-  expect(progress.conclusion).not.toMatch(/NaN|Infinity|undefined|[–—]|[-−]\d|as of|step \d/)
-  // The hint's box and the timeline have room for this much.
-  const lesson = progress.conclusion!.replaceAll('**', '')
-  expect(lesson.length, lesson).toBeLessThanOrEqual(135)
+/** Checks the limits of an answer, or of the sentence that says why a run missed it, and returns the whole text. */
+function readAnswer({ progress: { conclusion = '' } }: HintFollower): string {
+  const [answer = ''] = conclusion.replaceAll('**', '').split(' Also changed in this run: ')
+  expect(answer).toMatch(/^[A-Z].*\.$/)
+  expect(answer).not.toMatch(/NaN|Infinity|undefined|[–—]|[-−]\d|as of|step \d/)
+  expect(answer.length, answer).toBeLessThanOrEqual(175)
+  expect(answer.match(/\d[\d,.]*/g)?.length ?? 0, answer).toBeLessThanOrEqual(2)
+  return conclusion.replaceAll('**', '')
+}
+
+function expectConclusion(user: HintFollower): void {
+  const { progress } = user
+  expect(readAnswer(user)).toMatch(/\d/)
+  // The timeline has room for this much.
   for (const { text, start, end = start } of progress.notes!) {
     expect(text).toMatch(/^(?!.*NaN).{1,24}$/)
     expect(progress.period!.start <= start && start <= end && end <= progress.period!.end, text).toBe(true)
@@ -50,7 +58,7 @@ describe.each(labs.filter(({ play }) => play?.experiment))('the experiment of $i
 const deviations = labs.slice(0, -1).flatMap((lab) => [1, 2, 3].map((seed) => ({ id: lab.id, lab, seed })))
 
 test.each(sampleOf(deviations, 6))('the hint of $id leads from deviation $seed to a conclusion', ({ lab, seed }) => {
-  expect(deviate(lab, seed).user.progress.conclusion).toMatch(/^(?!.*(NaN|Infinity|undefined)).*\.$/)
+  expect(readAnswer(deviate(lab, seed).user)).toMatch(/\.$/)
 })
 
 describe('a step', () => {
@@ -75,7 +83,7 @@ describe('a step', () => {
   test('lets an outage run, but accepts an earlier restore', () => {
     const user = open('circuit-breaker').make({ press: 'kill' }).wait(6)
     expect(user.progress).toEqual({ done: 0 })
-    expect(user.make({ press: 'heal' }).wait(10).progress.conclusion).toMatch(/Probes closed it/)
+    expect(user.make({ press: 'heal' }).wait(10).progress.conclusion).toMatch(/they closed it/)
   })
 
   test('is ending while the run is paused on the transition that it waits for', () => {
@@ -126,7 +134,7 @@ describe('a step', () => {
   test('is not asked for if the user has already made its gesture', () => {
     const user = open('hysteresis').make({ set: 'level', to: 0.7 }).make({ set: 'noise', to: 0.08 })
     expectConclusion(user.wait(40))
-    expect(user.progress.conclusion).toMatch(/^Noise rarely/)
+    expect(user.progress.conclusion).toMatch(/rarely crosses the gap/)
   })
 
   test('asks for the choice on which the conclusion depends', () => {
@@ -275,7 +283,7 @@ test.each([
     'hysteresis',
     '12000:band=0;16200:noise=0.07;32900:level=0.65',
     56_000,
-    /must be wider.* 21 times/,
+    /This one is not.* 21 times/,
   ],
   ['gives the range that the chart shows', 'oscillation', '35500:delay=2000;72250:cure=waits', 97_250, /from 0 to 200/],
   [
@@ -283,14 +291,7 @@ test.each([
     'backpressure',
     '4150:burst(items=20);6700:slowdown=6;20000:slowdown=1',
     30_000,
-    /paused them 2 times.* of 62 items/,
-  ],
-  [
-    'counts the duplicates up to the cure',
-    'thundering-herd',
-    '2400:clients=6000;9000:scope=shared',
-    14_000,
-    /ran 76 dup/,
+    /paused them twice.* its 62 items/,
   ],
   [
     'gives the bucket’s peak also if it came after its step',
@@ -304,7 +305,7 @@ test.each([
     'circuit-breaker',
     '5100:kill;11450:heal;13290:arrivalRate=300',
     15_000,
-    /^With Arrival rate changed midway: .* 22 calls/,
+    / 22 calls.* this run: Arrival rate/,
   ],
   [
     'calls a mean a mean',
@@ -313,13 +314,13 @@ test.each([
     45_000,
     /on average/,
   ],
-  ['names no minority without a partition', 'split-brain', '3000:stall', 20_000, /^(?!.*minority)Two nodes led/],
+  ['names no minority without a partition', 'split-brain', '3000:stall', 20_000, /^(?!.*minority)Only the leader/],
   [
     'does not credit the cooldown alone after a lower gain',
     'oscillation',
     '35500:delay=2000;70000:gain=0.1;72250:cure=waits',
     300_000,
-    /Gain.. changed too/,
+    /Gain changed too/,
   ],
   [
     'says that a bad release got through',
@@ -333,14 +334,14 @@ test.each([
     'push-or-pull',
     '3000:loss=0.3;4000:kill;30000:resume;31000:loss=0',
     50_000,
-    /out of sync, against/,
+    /fault left .* out of sync, against/,
   ],
   [
     'ignores a fault without which the figures are the same',
     'hierarchical-control',
     '5000:crowd=6;14000:loss=0.7;15500:loss=0;16000:way=central;22000:way=handed',
     30_000,
-    /^Leases averaged/,
+    /^The parent divides(?!.*Also changed)/,
   ],
   [
     'tells the loss from a change that came and went',
@@ -368,30 +369,23 @@ test.each([
     'cascading-timeouts',
     '2000:passesDeadline=false;6000:arrivalRate=15;25000:arrivalRate=10;26000:passesDeadline=true',
     45_000,
-    /Arrival rate.. changed too/,
+    /Arrival rate changed too/,
   ],
   [
     'credits the gap if another filter made no difference',
     'hysteresis',
     '16200:noise=0.07;28000:inARow=7;32000:inARow=1;32900:level=0.65',
     70_000,
-    /^Noise rarely/,
+    /rarely crosses the gap/,
   ],
   [
     'accepts a nudge between compared steps',
     'traffic-shaper',
     '1000:uploads=6;4000:scheduler=fifo;10000:uploads=7;11000:scheduler=priority',
     18_000,
-    /^Voice must go first/,
+    /Voice goes first/,
   ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
-  [
-    'counts the parent’s load as its chart does',
-    'hierarchical-control',
-    '5000:crowd=6;16000:way=central;22000:way=handed',
-    30_000,
-    /parent 4 times a second, not 2\d\d/,
-  ],
   [
     'leaves out earlier play',
     'split-brain',
@@ -407,7 +401,7 @@ test.each([
       '11970:pauseRate=0.33;14086:crash;18126:pauseRate=0.32;18473:pauseRate=0.28;18821:pauseRate=0.23;' +
       '19154:pauseRate=0.17;19372:pauseRate=0.1;19612:pauseRate=0.05;19824:pauseRate=0.01;20068:pauseRate=0;23989:crash',
     25_989,
-    /the lock expired\.$/,
+    /as it did after the crash/,
   ],
   [
     'says when leases lost their lead',
@@ -419,44 +413,44 @@ test.each([
     /7,655 requests, and static quotas 9,190/,
   ],
 ])('the conclusion %s', (_, id, acts, at, expected) => {
-  expect(openLink(id, acts, at).progress.conclusion).toMatch(expected)
+  expect(readAnswer(openLink(id, acts, at))).toMatch(expected)
 })
 
 test.each([
-  ['times no cure while an earlier hang ends', 'health-checks', 105, /one hang, but/],
+  ['times no cure while an earlier hang ends', 'health-checks', 105, /the hung pod, but/],
   ['says when it compares two rates', 'traffic-shaper', 204, /changed too/],
-  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /retries.. changed too/],
-  ['counts a step’s own button, pressed out of turn', 'distributed-lock', 800_021, /rejected 2 writes/],
-  ['stands after a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /5 of 15/],
-  ['ignores a change after its last figure', 'gossip', 810_005, /in the fault/],
+  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /retries changed too/],
+  ['counts a step’s own button, pressed out of turn', 'distributed-lock', 800_021, /rejected 2 late writes/],
+  ['stands after a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /5 requests.s succeeded/],
+  ['ignores a change after its last figure', 'gossip', 810_005, /^Each node passes/],
   ['does not blame the loss for a setting', 'gossip', 954_062, /^(?!.*loss)/],
   ['follows a missed press without waiting for an unrelated timer', 'distributed-lock', 830_021, /fencing rejected/],
   ['tells the loss from a substitute', 'backpressure', 840_022, /lost 225/],
   ['does not blame the loss for another fault', 'gossip', 954_005, /^(?!.*loss)/],
   ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /47 more calls/],
-  ['takes its rates from one load', 'hierarchical-control', 964_094, /Leases averaged 61 more .* not 275/],
-  ['does not let one rumor stand for the fault', 'gossip', 964_062, /missed some in the fault\. All knew/],
-  ['counts one sale after a fault', 'without-consensus', 964_053, /one sale, merging oversold 8/],
+  ['takes its rates from one load', 'hierarchical-control', 964_094, /served 61 more/],
+  ['does not let one rumor stand for the fault', 'gossip', 964_062, /can leave some nodes out/],
+  ['counts one sale after a fault', 'without-consensus', 964_053, /oversold 8 tickets in a sale/],
   ['does not compare a peak from earlier limits', 'rate-limiting', 964_077, /23 calls in a window before/],
   ['stands after earlier play', 'hierarchical-control', 880_075, /41 more/],
   [
     'says that settings differed when a breaker closed under overload',
     'circuit-breaker',
     974_038,
-    /^With .* 2,430 calls/,
+    / 2,430 calls.* Also changed/,
   ],
-  ['does not time a cure by other pods', 'health-checks', 974_044, /one hang, but/],
-  ['counts from the gesture, not from an earlier press', 'backpressure', 974_079, /of 37 items/],
+  ['does not time a cure by other pods', 'health-checks', 974_044, /the hung pod, but/],
+  ['counts from the gesture, not from an earlier press', 'backpressure', 974_079, /its 37 items/],
   ['reports the rollbacks of healthy releases', 'deployment-controller', 974_011, /also hit healthy code/],
   ['does not call a release healthy that was fixed too late', 'deployment-controller', 1_024_011, /Errors hit 33/],
   ['does not hide rejected writes', 'split-brain', 974_085, /42 got rejected/],
-  ['blames no change that followed its figure', 'oscillation', 984_013, /Old metrics cause/],
+  ['blames no change that followed its figure', 'oscillation', 984_013, /acts on old metrics/],
   ['rounds a difference only once', 'hierarchical-control', 880_037, /37 more/],
   ['does not extend a count beyond its instant', 'push-or-pull', 880_014, /7 agents out of sync, against/],
-  ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
+  ['does not call frequent changes rare', 'hysteresis', 103, /This one is not/],
   ['does not charge the release for an overload', 'deployment-controller', 104, /overload hit/],
 ])('the conclusion %s', (_, id, seed, expected) => {
-  expect(deviate(labs.find((lab) => lab.id === id)!, seed).user.progress.conclusion).toMatch(expected)
+  expect(readAnswer(deviate(labs.find((lab) => lab.id === id)!, seed).user)).toMatch(expected)
 })
 
 test('a step does not end on what it saw before an obstacle was removed', () => {
@@ -479,7 +473,7 @@ test('the conclusion notices a setting that the run started with', () => {
   const user = open('split-brain').followAll()
   const { position, scenario } = user.frame
   user.send({ kind: 'open', scenario: { ...scenario, params: { ...scenario.params, copiesNeeded: 2 } }, position })
-  expect(user.wait(3).progress.conclusion).toMatch(/^With Write quorum at 2: .* lost/)
+  expect(user.wait(3).progress.conclusion).toMatch(/ lost.* this run: \*\*Write quorum/)
 })
 
 test('the hint names an ended fault whose backlog delays a step', () => {
@@ -562,29 +556,24 @@ test.each([
     'autoscaling',
     '70000:upper=0.81;174000:rate=1500;360000:lower=0.75;530000:lower=0.35',
     660_000,
-    /^With Scale-up threshold at 81%: .*flapped/,
+    /flapped.* this run: Scale-up threshold/,
   ],
-  [
-    'circuit-breaker',
-    '6000:failuresToOpen=6;16400:kill;28000:heal',
-    34_000,
-    /^With Failures to open at 6 calls: .*closed it/,
-  ],
-  ['without-consensus', '4000:gossipEvery=1200;14400:rate=10;30000:way=rights', 38_000, /^With .* 1.2 s: .*oversold 5/],
+  ['circuit-breaker', '6000:failuresToOpen=6;16400:kill;28000:heal', 34_000, /closed it.* this run: Failures to open/],
+  ['without-consensus', '4000:gossipEvery=1200;14400:rate=10;30000:way=rights', 38_000, /oversold 5.* Also changed/],
   [
     'hierarchical-control',
     '6600:crowd=2;16400:crowd=6;26500:way=central;38000:way=handed',
     41_500,
-    /averaged [34]\d more/,
+    /served [34]\d more/,
   ],
   [
     'push-or-pull',
     '7000:loss=0.02;16800:kill;28000:resume;34000:loss=0',
     40_000,
-    /^With .* 2%: Let agents reconcile: after/,
+    /^Let each agent pull.* Also changed/,
   ],
 ])('%s gives its lesson after %s', (id, acts, at, expected) => {
-  expect(openLink(id, acts, at).progress.conclusion).toMatch(expected)
+  expect(readAnswer(openLink(id, acts, at))).toMatch(expected)
 })
 
 test('a leftover value does not finish a step whose fault ended too soon', () => {

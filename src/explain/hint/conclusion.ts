@@ -1,4 +1,3 @@
-import { formatParamValue } from '../../contract/display/text.ts'
 import type { ExperimentProgress, Observation } from '../../contract/experiment.ts'
 import type { ParamValue, ParamValues } from '../../contract/param.ts'
 import type { IncidentOutline } from '../account/outline.ts'
@@ -6,8 +5,6 @@ import type { ExperimentLog } from './log.ts'
 
 /** A slider that moves by this factor between two compared steps could explain their difference by itself. */
 const CONFOUNDING_FACTOR = 1.5
-/** The hint's box has room for this many characters. */
-const MAX_LENGTH = 135
 
 export type Conclusion = Pick<ExperimentProgress, 'conclusion' | 'isMissed'>
 
@@ -40,8 +37,8 @@ function describeConfounder(log: ExperimentLog, seen: readonly Observation[]): s
 }
 
 /**
- * Lists the settings that no step uses and that differed from Play's opening, such as "Failures to open at 6 calls". The
- * control under which most of the harm was done comes first, also if it is a button.
+ * Lists the labels of the settings that no step uses and that differed from Play's opening. The control under which
+ * most of the harm was done comes first, also if it is a button.
  */
 function listDifferences(
   log: ExperimentLog,
@@ -60,19 +57,16 @@ function listDifferences(
     const values = new Set(measured.map((params) => params[name]!))
     const isUnchanged = values.size === 1 && values.has(controls.opening[name]!)
     const isHidden = measured.every((params) => param.shownWhen?.(params) === false)
-    if (isUnchanged || isHidden || isAskedFor(name)) return []
-    if (values.size > 1) return `${param.label} changed midway`
-    return `${param.label} ${param.kind === 'switch' ? '' : 'at '}${formatParamValue(param, measured[0]![name]!)}`
+    return isUnchanged || isHidden || isAskedFor(name) ? [] : [param.label]
   })
-  return pressed ? [`“${pressed.label}” as well`, ...settings] : settings
+  return pressed ? [pressed.label, ...settings] : settings
 }
 
-/** Opens a sentence with the differences. If they do not fit, they follow it, so that the lesson needs no scrolling. */
-function withDifferences(sentence: string, differences: readonly string[]): string {
-  if (differences.length === 0) return sentence
-  const condition = differences.length > 2 ? `${differences[0]} and more` : differences.join(' and ')
-  const opened = `With ${condition}: ${sentence}`
-  return opened.replaceAll('**', '').length <= MAX_LENGTH ? opened : `${sentence.slice(0, -1)} (with ${condition}).`
+/** Names the differences after the answer, without their values: "Also changed in this run: **TTL**." */
+function withDifferences(answer: string, differences: readonly string[]): string {
+  if (differences.length === 0) return answer
+  const names = differences.map((label) => `**${label}**`)
+  return `${answer} Also changed in this run: ${names.length > 2 ? `${names[0]} and more` : names.join(' and ')}.`
 }
 
 /** Gives the lab's lesson if this run shows it, and otherwise says what did not happen. Both name the settings that differ. */

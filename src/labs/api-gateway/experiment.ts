@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from '../../base/units.ts'
+import { formatNumber } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -35,8 +35,8 @@ export const experiment: Experiment<typeof params> = {
     whole.growth('hurt') >= 0.05 * whole.growth('legitimateOk') &&
     `The gateway did not protect its users: ${describeFailed(whole)} legitimate requests failed.`,
   conclude: (_broken, _flood, _calm, _healed, whole) =>
-    `Limit first, then avoid bad backends: ${formatCount(whole.growth('limited'), 'requests')} hit a limit, ` +
-    `and ${describeFailed(whole)} legitimate ones failed.`,
+    '**Rate limits** stop a flood before it reaches the backends, and **load balancing** avoids a broken one. ' +
+    `So ${describeFailed(whole)} legitimate requests failed.`,
   notes: (broken, _flood, _calm, _healed, { growth, span }) => [
     { row: 'response', text: 'faulty backend avoided', start: broken.end },
     { row: 'result', text: `${formatNumber(growth('hurt'))} failed`, ...span },

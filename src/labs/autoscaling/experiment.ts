@@ -52,8 +52,8 @@ export const experiment: Experiment<typeof params> = {
     )
   },
   conclude: (_load, _close, { value }) =>
-    'Each step crossed the other threshold, so the count **flapped**. ' +
-    `A wider gap settled it at ${value('desired')}.`,
+    `**Enough to keep the CPU between the thresholds**: here the count settled at ${value('desired')}. ` +
+    'It **flapped** while they were so close that each step crossed the other threshold.',
   notes: (_load, close, apart) => [
     { row: 'response', text: 'flapping', start: close.span.start, end: Math.max(close.end, apart.start) },
     { row: 'response', text: `settled at ${apart.value('desired')}`, start: apart.end },

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from '../../base/units.ts'
+import { formatCount, formatNumber, formatTimes } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -29,8 +29,9 @@ export const experiment: Experiment<typeof params> = {
     `Pausing the producers did not prevent all loss: ` +
       `the queue lost ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')} during the experiment.`,
   conclude: (_slow, _drained, { growth }) =>
-    `A queue should slow its producers: this one paused them ${formatCount(growth('machine.presses'), 'times')}, ` +
-    `and lost 0 of ${formatCount(growth('sent'), 'items')}.`,
+    'It should **make the producers slow down** before it is full. ' +
+    `This queue paused them ${formatTimes(growth('machine.presses'))}, ` +
+    `so it lost none of its ${formatCount(growth('sent'), 'items')}.`,
   notes: (_slow, _drained, { growth, span }) => [
     { row: 'response', text: `producers paused ${formatNumber(growth('machine.presses'))}×`, ...span },
     { row: 'result', text: `${formatNumber(growth('lost'))} lost`, ...span },

@@ -1,4 +1,3 @@
-import { formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -42,8 +41,8 @@ export const experiment: Experiment<typeof params> = {
     )
   },
   conclude: (_light, _overload, cured) =>
-    'C wasted its work until nothing succeeded. With a shared deadline, ' +
-    `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))}/s did on average.`,
+    'Calls queue for longer than their timeout, so **C works only for callers that have given up**. ' +
+    `With a shared deadline it skips those, and ${cured.rate('answered')} requests/s succeeded on average.`,
   notes: (_light, overload, cured) => [
     { row: 'signal', text: 'overestimated', start: overload.end },
     { row: 'result', text: 'no success', start: overload.end },

@@ -36,10 +36,11 @@ export const experiment: Experiment<typeof params> = {
   explainMiss: (_outage, _recovery, { value }) =>
     value('machine.opens') === 0 && 'The breaker rejected calls, but it was not failures that opened it.',
   conclude: (_outage, recovery, whole) =>
-    `The open breaker rejected ${describeRejected(whole)} without a wait. ` +
+    `**Stop once too many calls fail**: the open breaker rejected ${describeRejected(whole)} without a wait. ` +
+    'Later, **try a few probes**: they closed it ' +
     (recovery.growth('machine.closes') > 0
-      ? `Probes closed it ${formatRoundedDuration(recovery.end - recovery.start)} after the recovery.`
-      : 'It closed once its probes succeeded.'),
+      ? `${formatRoundedDuration(recovery.end - recovery.start)} after the recovery.`
+      : 'once they succeeded.'),
   notes(_outage, { end, growth, start }, whole) {
     const rejected = {
       row: 'result',

@@ -36,8 +36,8 @@ export const experiment: Experiment<typeof params> = {
     return overload && `The bad release was not the only harm: ${overload}.`
   },
   conclude: (_broken, _fixed, { growth }) =>
-    'Test on some traffic first: the bad release was rolled back, and the fix promoted. ' +
-    `Errors hit ${formatCount(growth('hurt'), 'users')}.`,
+    '**Give it a little traffic first**, as a canary, and check its error rate. ' +
+    `The bad release was rolled back, and the fix promoted. Errors hit ${formatCount(growth('hurt'), 'users')}.`,
   notes: (broken, fixed) => [
     { row: 'response', text: 'rolled back', start: broken.end },
     { row: 'response', text: 'promoted', start: fixed.end },

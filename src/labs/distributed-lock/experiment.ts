@@ -7,8 +7,8 @@ const formatWait = (wait: number): string =>
   wait < 1000 ? formatDuration(Math.round(wait)) : formatRoundedDuration(wait)
 
 /** The probe holds the longest wait of the run, which is this crash's only if it has grown. */
-const describeExpiry = ({ growth, value }: Observation<typeof params>): string =>
-  growth('orphanTime') === 0 ? 'expired' : `expired ${formatWait(value('orphanTime'))} later`
+const readWait = ({ growth, value }: Observation<typeof params>): string | undefined =>
+  growth('orphanTime') === 0 ? undefined : formatWait(value('orphanTime'))
 
 export const experiment: Experiment<typeof params> = {
   purpose: 'A lock should let only one machine at a time change shared data.',
@@ -35,7 +35,11 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_pause, crash, whole) =>
-    `Only the newest token may write: fencing rejected ${formatCount(whole.growth('rejected'), 'writes')}. ` +
-    `After the crash, the lock ${describeExpiry(crash)}.`,
-  notes: (_pause, crash) => [{ row: 'response', text: describeExpiry(crash), ...crash.span }],
+    'A client holds the lock **at most until its TTL expires**, ' +
+    `as it did ${readWait(crash)?.concat(' ') ?? ''}after the crash. ` +
+    `**Only the newest token may write**, so fencing rejected ${formatCount(whole.growth('rejected'), 'late writes')}.`,
+  notes(_pause, crash) {
+    const wait = readWait(crash)
+    return [{ row: 'response', text: wait ? `expired ${wait} later` : 'expired', ...crash.span }]
+  },
 }

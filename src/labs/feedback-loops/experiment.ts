@@ -1,4 +1,3 @@
-import { formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
@@ -45,9 +44,9 @@ export const experiment: Experiment<typeof params> = {
   explainMiss: (_calm, _storm, cured) =>
     cured.growth('recent') <= 0.5 &&
     'The retry storm was already ending, so this run does not show that the throttle ended it.',
-  conclude: (_calm, _storm, _cured, overload, whole) =>
-    `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle restored ` +
-    `about ${overload.rate('answered')} of ${overload.value('capacity')} possible successes/s.`,
+  conclude: (_calm, _storm, _cured, overload) =>
+    'It can do either. **Retries amplify** a failure, because they add load: they kept the service down. ' +
+    `**A throttle stabilizes**, because it removes load: ${overload.rate('answered')} requests/s succeeded.`,
   notes: (_calm, storm, _cured, overload) => [
     { row: 'response', text: 'retry storm', start: storm.end },
     { row: 'response', text: 'excess throttled', ...overload.span },

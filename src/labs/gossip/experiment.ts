@@ -8,9 +8,9 @@ function describeScaling({ params: values, value }: Observation<typeof params>):
   const time = value('medianTimeToAll')
   const small = simulateReference(values)?.age
   if (small === undefined)
-    return `Rumors took a median of ${formatRoundedDuration(time)} for ${formatNumber(values.nodes)} nodes`
+    return `rumors took a median of ${formatRoundedDuration(time)} for ${formatNumber(values.nodes)} nodes`
   const growth = formatNumber(Math.round(values.nodes / OPENING_NODES))
-  return `Rumors took ${(time / small).toFixed(1)}× as long for ${growth}× the nodes`
+  return `${growth}× the nodes took ${(time / small).toFixed(1)}× as long`
 }
 
 export const experiment: Experiment<typeof params> = {
@@ -55,9 +55,9 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   // One rumor can miss two nodes and the next nearly all, so no single count describes the fault.
-  conclude: (grown, _lossy, _healed, { value }) =>
-    `${describeScaling(grown)}, and missed some in the fault. ` +
-    `All knew of the crash within ${formatRoundedDuration(value('allKnew'))}.`,
+  conclude: (grown) =>
+    `**Each node passes it on to a few random peers**, so ${describeScaling(grown)}. ` +
+    'A fault can leave some nodes out. News of the crash spread by gossip too.',
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],

@@ -53,9 +53,9 @@ export const experiment: Experiment<typeof params> = {
     const duration = isOnlyPod ? ` in ${formatRoundedDuration(end - start)}` : ''
     const rule =
       readyFall < liveFall
-        ? 'Readiness isolates a hung pod, and liveness restarts it.'
-        : 'Liveness restarts a hung pod.'
-    return `${rule} That fixed one hang${duration}, but no recurring one.`
+        ? 'A pod that fails **readiness** gets no traffic, and one that fails **liveness** is restarted.'
+        : 'A pod that fails **liveness** is restarted.'
+    return `Probes decide. ${rule} That fixed the hung pod${duration}, but cannot fix a lasting fault.`
   },
   notes: ({ end, start }, recurring) => [
     { row: 'response', text: `all ready in ${formatRoundedDuration(end - start)}`, start, end },

@@ -45,13 +45,9 @@ export const experiment: Experiment<typeof params> = {
       'Leases saved no messages: they asked the parent at least as often as central control did.'
     )
   },
-  conclude(hotspot) {
-    const { growth, lasted, rate } = hotspot
-    return (
-      `Leases averaged ${formatNumber(gainOf(hotspot))} more requests/s than static quotas, ` +
-      `and asked the parent ${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')} ` +
-      `a second, not ${formatNumber(rate('questions'))}.`
-    )
-  },
+  conclude: (hotspot) =>
+    '**The parent divides the limit**, and **each cell admits its own requests**. ' +
+    `That served ${formatNumber(gainOf(hotspot))} more requests/s than static quotas, ` +
+    'with fewer messages than central control.',
   notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

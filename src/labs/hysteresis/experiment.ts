@@ -1,10 +1,9 @@
-import { formatCount } from '../../base/units.ts'
+import { formatCount, formatTimes } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 const describeChanges = ({ growth }: Observation<typeof params>): string =>
-  `your switch changed ${formatCount(growth('changes'), 'times')}, ` +
-  `and a single threshold ${formatCount(growth('singleChanges'), 'times')}`
+  `your switch changed ${formatTimes(growth('changes'))}, and a single threshold ${formatTimes(growth('singleChanges'))}`
 
 const hasHelped = ({ growth }: Observation<typeof params>): boolean => 3 * growth('changes') <= growth('singleChanges')
 
@@ -34,9 +33,11 @@ export const experiment: Experiment<typeof params> = {
   explainMiss: (_noisy, _raised, whole) =>
     !hasHelped(whole) && !isGapNarrow(whole) && `The gap did not help much: ${describeChanges(whole)}.`,
   conclude(_noisy, _raised, whole) {
-    if (!hasHelped(whole)) return `The gap must be wider for this noise: ${describeChanges(whole)}.`
-    const lesson = isGapNarrow(whole) ? 'Even with a narrow gap, it flapped less' : 'Noise rarely crosses the gap'
-    return `${lesson}: ${describeChanges(whole)}.`
+    const changes = describeChanges(whole)
+    if (!hasHelped(whole))
+      return `A gap stops flapping only if it is **wider than the noise**. This one is not: ${changes}.`
+    const gap = isGapNarrow(whole) ? 'Even a narrow gap between two helps' : 'It rarely crosses the gap between two'
+    return `**Noise crosses one threshold again and again.** ${gap}: ${changes}.`
   },
   notes: (_noisy, _raised, { growth, span }) => [
     { row: 'response', text: `switched ${formatCount(growth('changes'), 'times')}`, ...span },

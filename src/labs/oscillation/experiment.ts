@@ -28,8 +28,8 @@ export const experiment: Experiment<typeof params> = {
     growth('swing') >= -25 &&
     'The swing had already died down, so this run does not show that the cooldown settled it.',
   conclude: (_delayed, { range }) =>
-    'Old metrics cause overcorrection: ' +
-    `the count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown settled it.`,
+    'The controller acts on **old metrics**, so it keeps correcting an error that it has already fixed. ' +
+    `The count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown made it wait.`,
   notes: (delayed, { end, range, start }) => [
     { row: 'signal', text: `swung ${range.map(formatRounded).join(' to ')}`, start: delayed.start, end: start },
     { row: 'signal', text: 'settled', start: end },

@@ -1,4 +1,4 @@
-import { formatCount, formatRoundedDuration } from '../../base/units.ts'
+import { formatCount } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
@@ -26,11 +26,10 @@ export const experiment: Experiment<typeof params> = {
   explainMiss: ({ value }) =>
     value('wrongPull') >= value('wrongPush') &&
     `Pull did no better than push: it had ${formatCount(value('wrongPull'), 'agents')} out of sync, ` +
-      `against ${value('wrongPush')} with push and ${value('wrongWatch')} with watch.`,
-  conclude: ({ end, start, substitute, value }) =>
-    `Let agents reconcile: ${substitute === 'loss' ? 'with message loss' : `after ${formatRoundedDuration(end - start)}`}, ` +
-    `push had ${formatCount(value('wrongPush'), 'agents')} out of sync, ` +
-    `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
+      `and push had ${value('wrongPush')}.`,
+  conclude: ({ value }) =>
+    '**Let each agent pull the desired state and reconcile.** Push acts only on a change, ' +
+    `so the fault left ${formatCount(value('wrongPush'), 'agents')} out of sync, against ${value('wrongPull')} with pull.`,
   notes: ({ end, value }) => [
     { row: 'result', key: 'wrongPush', text: `${value('wrongPush')} left out of sync`, start: end },
   ],

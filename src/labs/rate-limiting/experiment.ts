@@ -34,8 +34,8 @@ export const experiment: Experiment<typeof params> = {
     )
   },
   conclude: (_bucket, log, { range: [, peak] }) =>
-    'A bucket spends saved tokens on a burst: ' +
-    `it allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}.`,
+    'Calls get through until their allowance is used up. **A token bucket saves it for a burst**: ' +
+    `it allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log only ${formatNumber(log.value('most'))}.`,
   notes: (_bucket, log, { growth, range: [, peak], start }) => [
     {
       row: 'response',

@@ -28,8 +28,8 @@ export const experiment: Experiment<typeof params> = {
   conclude(_parted, _healed, { growth }) {
     const rejected = growth('refused') > 0 ? `, and ${formatNumber(growth('refused'))} got rejected` : ''
     return (
-      `Two nodes led, but a commit needs a quorum, so no commit was lost. ` +
-      `${formatCount(growth('unanswered'), 'writes')} timed out${rejected}.`
+      '**Only the leader that reaches a quorum** can commit, so no committed write was lost. ' +
+      `Meanwhile, ${formatCount(growth('unanswered'), 'writes')} timed out${rejected}.`
     )
   },
   notes: (parted, _healed, { growth, span }) => [

@@ -30,10 +30,10 @@ export const experiment: Experiment<typeof params> = {
     growth('without.failed') > 0 &&
     `The shared lock stopped the duplicate queries, but not every reader was served: ` +
       `${formatCount(growth('without.failed'), 'reads')} failed.`,
-  conclude: (_herd, locked, whole) =>
-    `The servers ran ` +
-    `${formatNumber(whole.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
-    `${formatCount(locked.growth('served'), 'reads')} needed ${describeQueries(locked.growth('queries'))}.`,
+  conclude: (_herd, locked) =>
+    '**One request should recompute it**, while the others get the cached value or wait for the new one. ' +
+    `With a shared lock, ${formatCount(locked.growth('served'), 'reads')} ` +
+    `needed ${describeQueries(locked.growth('queries'))}.`,
   notes: (_herd, locked, whole) => [
     {
       row: 'response',

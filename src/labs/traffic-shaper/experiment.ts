@@ -30,8 +30,9 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_, fifo, priority) =>
-    `Voice must go first: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
-    `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority.`,
+    '**Uploads should wait or be dropped**, because their senders slow down and resend. **Voice goes first**: ' +
+    `priority cut its delay from ${formatDuration(fifo.value('callP99'))} ` +
+    `to ${formatDuration(priority.value('callP99'))}.`,
   notes: (_, fifo, priority) => [
     { row: 'result', text: `FIFO: ${formatDuration(fifo.value('callP99'))}`, start: fifo.end },
     { row: 'result', text: `fell to ${formatDuration(priority.value('callP99'))}`, start: priority.end },

@@ -27,9 +27,9 @@ export const experiment: Experiment<typeof params> = {
   ],
   explainMiss: (_merged, { value }) =>
     value('bad') !== 0 && `Quotas did not keep the limit: they oversold ${formatCount(value('bad'), 'tickets')}.`,
-  conclude: (merged, quotas) =>
-    'Replicas keep a limit only by dividing it: in one sale, merging oversold ' +
-    `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
+  conclude: (merged) =>
+    'They can agree on **whatever merges**, such as the tickets sold, **but not on a limit**: ' +
+    `merging oversold ${formatCount(merged.value('bad'), 'tickets')} in a sale. With a quota each, the shops oversold none.`,
   notes: (merged, quotas) => [
     { row: 'signal', text: `${merged.value('bad')} over the stock`, start: merged.end },
     { row: 'result', key: 'buyers', text: `${quotas.value('bad')} oversold`, start: quotas.end },

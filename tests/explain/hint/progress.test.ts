@@ -14,7 +14,7 @@ const kill: ExperimentStep = { ...oneSecond, press: 'kill' }
 const heal: ExperimentStep = { ...oneSecond, press: 'heal', ends: 1 }
 
 function play(acts: string, own: Partial<Experiment> = {}, time = 30_000, set = {}) {
-  const experiment = { steps: [raise, kill, heal], conclude: () => 'Lesson', ...own }
+  const experiment = { steps: [raise, kill, heal], conclude: () => 'Lesson.', ...own }
   const scenario = { ...opening, params: { ...opening.params, ...set }, acts: parseActs(acts) } as Scenario
   const [run, log] = startReplay({ experiment, lab }, scenario)
   run.advance({ time, event: Infinity })
@@ -27,35 +27,27 @@ function play(acts: string, own: Partial<Experiment> = {}, time = 30_000, set = 
 const STEPS = '1000:arrivalRate=10;8000:kill;10000:heal'
 
 test.each([
-  ['no change after the last step', `${STEPS};12000:failuresToOpen=6`, 'Lesson'],
-  ['no change that was taken back', `200:failuresToOpen=6;400:failuresToOpen=5;${STEPS}`, 'Lesson'],
-  ['no setting that does not apply', `200:peakFactor=9;${STEPS}`, 'Lesson'],
-  ['a nudged setting', `200:failuresToOpen=6;${STEPS}`, 'With Failures to open at 6 calls: Lesson'],
+  ['no change after the last step', `${STEPS};12000:failuresToOpen=6`, 'Lesson.'],
+  ['no change that was taken back', `200:failuresToOpen=6;400:failuresToOpen=5;${STEPS}`, 'Lesson.'],
+  ['no setting that does not apply', `200:peakFactor=9;${STEPS}`, 'Lesson.'],
+  ['a nudged setting', `200:failuresToOpen=6;${STEPS}`, 'Lesson. Also changed in this run: **Failures to open**.'],
   [
     'two settings',
     `200:failuresToOpen=6;300:probesToClose=3;${STEPS}`,
-    'With Failures to open at 6 calls and Probes to close at 3 calls: Lesson',
+    'Lesson. Also changed in this run: **Failures to open** and **Probes to close**.',
   ],
   [
-    'no value that applied only in part',
+    'a setting that changed midway',
     `${STEPS};10500:failuresToOpen=6`,
-    'With Failures to open changed midway: Lesson',
+    'Lesson. Also changed in this run: **Failures to open**.',
   ],
 ])('the lesson names %s', (_, acts, expected) => {
   expect(play(acts).progress.conclusion).toBe(expected)
 })
 
-test.each([
-  [60, 'With Failures to open at 6 calls and Probes to close at 3 calls: x'],
-  [110, 'x (with Failures to open at 6 calls and Probes to close at 3 calls).'],
-])('a lesson of %d characters reads “%s”', (length, opening) => {
-  const { progress } = play(`200:failuresToOpen=6;300:probesToClose=3;${STEPS}`, { conclude: () => 'x'.repeat(length) })
-  expect(progress.conclusion).toContain(opening)
-})
-
 test('the lesson names a setting with which the run began', () => {
   expect(play(STEPS, {}, 30_000, { failuresToOpen: 6 }).progress.conclusion).toBe(
-    'With Failures to open at 6 calls: Lesson',
+    'Lesson. Also changed in this run: **Failures to open**.',
   )
 })
 
