@@ -112,8 +112,14 @@ test('expanded, a comparison links to its first difference and can be shrunk, an
     './#/circuit-breaker/play?failuresToOpen=2&acts=5000:kill&at=14000&versus=failuresToOpen=5&tuning=failuresToOpen',
   )
   await expect(page.locator('.without-picture').first()).toContainText(/^Your run: failures to open at 2/)
-  await page.locator('.tuning-catch[aria-busy="false"]').waitFor()
-  const parts = ['.lab-bar', '.without-picture:first-child', '.comparison-table', '.without-account', '.tuning-catch']
+  await page.locator('.tuning-downside[aria-busy="false"]').waitFor()
+  const parts = [
+    '.lab-bar',
+    '.without-picture:first-child',
+    '.comparison-table',
+    '.without-account',
+    '.tuning-downside',
+  ]
   await expect.poll(() => findCutParts(page, [...parts, '[data-param="arrivalRate"] .slider'])).toEqual([])
   expect(errors).toEqual([])
 })

@@ -281,7 +281,7 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
     },
   )
 
-  test(`in ${name} a user makes an arrow happen, and finds a setting’s catch`, release, async ({ baseURL }) => {
+  test(`in ${name} a user makes an arrow happen, and finds a setting’s downside`, release, async ({ baseURL }) => {
     await user.open(`${baseURL}#/circuit-breaker/play?acts=3000:kill&at=8000`)
     await expect.poll(() => textOf('#view .d-current')).toContain('Open')
     await user.drag('#view .d-label[data-part$="closes"]', 0.1)
@@ -290,7 +290,7 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
     await user.drag('[data-param="openWait"] input[type="range"]', 0)
     await user.press('Compare settings')
     await expect.poll(() => textOf('.trade-off[aria-busy="false"]')).toMatch(/Too low.*Too high/)
-    await expect.poll(() => textOf('.tuning-catch')).toContain('waited for a timeout')
+    await expect.poll(() => textOf('.tuning-downside')).toContain('waited for a timeout')
   })
 
   test(`in ${name} a user shortens an outage on the timeline`, release, async ({ baseURL }) => {

@@ -12,7 +12,7 @@ async function readCounts(sentence: Locator, pattern: RegExp): Promise<readonly 
   return [Number(first.replaceAll(',', '')), Number(second.replaceAll(',', ''))]
 }
 
-test('the README’s steps: break, step, ask why, compare, recover, walk through, edit, find the catch, and share', async ({
+test('the README’s steps: break, step, ask why, compare, recover, walk through, edit, find the downside, and share', async ({
   page,
   browser,
 }) => {
@@ -88,7 +88,7 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
 
   await dragSlider(page, 'openWait', 0)
   await page.getByRole('switch', { name: 'Compare settings' }).click()
-  const verdict = page.locator('.tuning-catch')
+  const verdict = page.locator('.tuning-downside')
   await expect(page.getByRole('figure', { name: 'Other incidents: trade-off of Recovery timeout' })).toHaveAttribute(
     'aria-busy',
     'false',
@@ -120,7 +120,7 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   const recipient = await browser.newPage()
   await recipient.goto(link)
   await expect.poll(() => eventOf(recipient)).toBe(event)
-  await expect(recipient.locator('.tuning-catch')).toHaveText(sentence!)
+  await expect(recipient.locator('.tuning-downside')).toHaveText(sentence!)
   expect(await shownDigest(recipient)).toBe(digest)
   await recipient.close()
   expect(errors).toEqual([])

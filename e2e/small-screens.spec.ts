@@ -129,8 +129,8 @@ test.describe('on a phone', () => {
 
     await page.getByRole('slider', { name: 'Recovery timeout' }).tap({ position: { x: 2, y: 22 } })
     await page.getByRole('switch', { name: 'Compare settings' }).tap()
-    await page.locator('.tuning-catch[data-found="true"]').waitFor({ timeout: 120_000 })
-    await expectWhole('.tuning-catch', '[data-param="openWait"] .slider')
+    await page.locator('.tuning-downside[data-found="true"]').waitFor({ timeout: 120_000 })
+    await expectWhole('.tuning-downside', '[data-param="openWait"] .slider')
     await showFigure(page, 'Charts')
     await expect(page.locator('#results .comparison-table')).toBeInViewport()
     await expect(page.locator('.trade-off')).toBeVisible()

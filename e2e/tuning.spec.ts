@@ -11,7 +11,7 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
   await openAt(page, '/circuit-breaker/play?acts=3000:kill;12000:heal;25000:openWait=2000', 25_000)
   await page.getByRole('switch', { name: 'Compare settings' }).click()
   const setting = page.locator('[data-param="openWait"]')
-  const band = page.locator('.tuning-catch')
+  const band = page.locator('.tuning-downside')
   await showFigure(page, 'Charts')
   const curve = page.getByRole('figure', { name: 'Other incidents: trade-off of Recovery timeout' })
   await expect(curve).toHaveAttribute('aria-busy', 'false')

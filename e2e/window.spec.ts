@@ -151,9 +151,9 @@ for (const [index, lab] of catalog.entries()) {
     // Until the run has this value, Compare settings would tune a setting that the experiment changed.
     await expect(input).not.toHaveAttribute('aria-valuetext', before!)
     await page.getByRole('switch', { name: 'Compare settings' }).click()
-    await page.locator('.tuning-catch[aria-busy="false"]').waitFor({ timeout: 120_000 })
+    await page.locator('.tuning-downside[aria-busy="false"]').waitFor({ timeout: 120_000 })
     for (const size of [LAPTOP, HALF_SCREEN, PHONE]) {
-      await expectInView(page, size, 'Tune', [...VERDICT, '.tuning-catch', slider])
+      await expectInView(page, size, 'Tune', [...VERDICT, '.tuning-downside', slider])
       await expectStill(size, 'with Tune')
     }
     expect(errors).toEqual([])

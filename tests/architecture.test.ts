@@ -226,7 +226,7 @@ const runtimeModules = [
   '/contract/timeline.ts',
   '/contract/trace.ts',
   '/contract/display/visible-parts.ts',
-  '/contract/display/without-text.ts',
+  '/contract/display/comparison-text.ts',
 ]
 
 function runtimeImports(source: Source): readonly string[] {

@@ -3,8 +3,13 @@ import type { LabComparison } from '../contract/comparison.ts'
 import { labOf } from '../contract/derive.ts'
 import { designOf } from '../contract/design/design-slot.ts'
 import { toCompared } from '../contract/display/comparison-table.ts'
+import {
+  findChartedGain,
+  summarizeWithout,
+  tellLoss,
+  type WithoutSummary,
+} from '../contract/display/comparison-text.ts'
 import { inSentence } from '../contract/display/tuning-text.ts'
-import { findChartedGain, summarizeWithout, tellLoss, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { PLAY, playSpeedOf } from '../contract/play.ts'

@@ -1,6 +1,6 @@
 // Writes the sentences about the culprits. An amount is attributed to exactly the acts that its replay left out.
 import { formatEventTime } from '../base/units.ts'
-import { describeDifference } from '../contract/display/without-text.ts'
+import { describeDifference } from '../contract/display/comparison-text.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { Episode } from '../scenario/episodes.ts'
 import type { ControlUses } from './act-history.ts'

@@ -2,14 +2,14 @@ import { formatEventTime, type Millis } from '../base/units.ts'
 import type { Caption } from '../contract/caption.ts'
 import type { LabComparison, Situation } from '../contract/comparison.ts'
 import { designOf } from '../contract/design/design-slot.ts'
-import { listDifferences } from '../contract/display/differences.ts'
-import { inSentence } from '../contract/display/tuning-text.ts'
 import {
+  type ComparisonSummary,
   describeAmount,
   describeChange,
   describeWithout,
-  type WithoutAccount,
-} from '../contract/display/without-text.ts'
+} from '../contract/display/comparison-text.ts'
+import { listDifferences } from '../contract/display/differences.ts'
+import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { isHarm, type RunOutcome, type Without } from '../contract/without.ts'
 import { isInForce, listEpisodes } from './episodes.ts'
@@ -78,7 +78,7 @@ export function findReason(
   lab: AnyLab,
   { explainHarm, explainNoGain, explainPrice }: LabComparison,
   situation: Situation,
-  { kind }: WithoutAccount,
+  { kind }: ComparisonSummary,
   [withIt, withoutIt]: readonly [RunOutcome, RunOutcome],
 ): Reason | undefined {
   if (kind === 'off' || designOf(situation.params as never) !== '') return undefined
@@ -110,8 +110,8 @@ function explainWithout(
   comparison: LabComparison,
   { outcome, position, scenario }: MeasuredRun,
   withoutIt: RunOutcome,
-  previous?: WithoutAccount,
-): WithoutAccount {
+  previous?: ComparisonSummary,
+): ComparisonSummary {
   const account = describeWithout(lab, outcome, withoutIt, previous)
   if (account.kind === 'pending' || !scenario.acts.some(({ at }) => at <= position.time)) return account
   const situation = readSituation(lab, scenario, since, position.time)
@@ -126,7 +126,7 @@ function explainWithout(
 /** An action changed little if the smaller of the two runs' harms is at least this part of the larger. */
 const MIN_HARM_RATIO = 0.8
 
-const toPlainAccount = (text: string): WithoutAccount => ({ kind: 'pending', text, figures: [] })
+const toPlainAccount = (text: string): ComparisonSummary => ({ kind: 'pending', text, figures: [] })
 
 /** Tells what one action did, and whether something else is enough to cause the harm. */
 function explainAction(
@@ -134,8 +134,8 @@ function explainAction(
   { episode: key, onlyEnd }: Extract<OtherRun, { kind: 'action' }>,
   { outcome, position, scenario }: MeasuredRun,
   withoutIt: RunOutcome,
-  previous?: WithoutAccount,
-): WithoutAccount {
+  previous?: ComparisonSummary,
+): ComparisonSummary {
   const episode = listEpisodes(lab, scenario).find((each) => each.key === key)
   if (!episode) return toPlainAccount('This action is no longer in the run, so both runs are the same.')
   if (episode.start > position.time) return toPlainAccount(`${name} comes later, so both runs are the same so far.`)
@@ -157,8 +157,8 @@ function explainPair(
   comparison: LabComparison,
   own: MeasuredRun,
   outcome: RunOutcome,
-  previous?: WithoutAccount,
-): WithoutAccount {
+  previous?: ComparisonSummary,
+): ComparisonSummary {
   const { lab, name, other, removedAt = 0, scenario } = resolved
   if (removedAt > own.position.time)
     return toPlainAccount(
@@ -184,7 +184,7 @@ function explainPair(
  * Returns the sentence of a comparison, from two outcomes of `toCompared` at one instant. Every figure that it quotes is
  * among its `figures`. During playback, pass the `previous` one, which keeps a small difference from coming and going.
  */
-export function explainComparison(...pair: Parameters<typeof explainPair>): WithoutAccount {
+export function explainComparison(...pair: Parameters<typeof explainPair>): ComparisonSummary {
   const account = explainPair(...pair)
   const isPartial = pair[0].since > 0 && account.kind !== 'off' && account.kind !== 'pending'
   return isPartial ? { ...account, text: `Since the change of strategy, ${inSentence(account.text)}` } : account

@@ -44,11 +44,11 @@ export async function executeWithout(
   job: WithoutJob,
   post: (progress: JobProgress) => void,
 ): Promise<void> {
-  const [{ findWithoutBeat }, comparison] = await Promise.all([
-    import('../explain/without-beat.ts'),
+  const [{ findComparisonBeat }, comparison] = await Promise.all([
+    import('../explain/comparison-beat.ts'),
     loadComparison(job.lab),
   ])
-  const work = findWithoutBeat(findLab(labs, job.lab), comparison, job)
+  const work = findComparisonBeat(findLab(labs, job.lab), comparison, job)
   for (;;) {
     const step = work.next()
     if (step.done) return post(completed({ kind: 'without', beat: step.value }))

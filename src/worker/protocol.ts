@@ -22,9 +22,9 @@ import type { WarningDemonstration } from '../experiment/proof.ts'
 import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
 import type { BeatsQuery } from '../explain/beats/index.ts'
+import type { ComparedIncident, ComparisonBeat } from '../explain/comparison-beat.ts'
 import type { Recipe, RecipeQuestion } from '../explain/recipe/types.ts'
 import type { Incident, WhyExplanation } from '../explain/types.ts'
-import type { ComparedIncident, WithoutBeat } from '../explain/without-beat.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
@@ -44,9 +44,9 @@ export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { PresetResult } from '../course/check/preset-result.ts'
 export type { DesignQuestion } from '../experiment/design-questions.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
+export type { ComparisonBeat } from '../explain/comparison-beat.ts'
 export type { Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
 export type { Beat, Chapter, Incident, WhyExplanation } from '../explain/types.ts'
-export type { WithoutBeat } from '../explain/without-beat.ts'
 export type { Position } from '../sim/model.ts'
 export type { EdgeTraffic } from './traffic-log.ts'
 
@@ -423,7 +423,7 @@ export type JobResult =
   | { readonly kind: 'check'; readonly verdict: TaskVerdict }
   | { readonly kind: 'questions'; readonly design: string; readonly questions: readonly DesignQuestion[] }
   | { readonly kind: 'class'; readonly report: ClassReport }
-  | { readonly kind: 'without'; readonly beat: WithoutBeat }
+  | { readonly kind: 'without'; readonly beat: ComparisonBeat }
   | { readonly kind: 'table'; readonly table: SolvedTable }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }
   | { readonly kind: 'demonstration'; readonly outcome: DemonstrationResult | undefined }

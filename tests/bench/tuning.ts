@@ -42,7 +42,7 @@ const timeCurve = (page: Page): Promise<number[]> =>
     const isFinished = () => curve()?.ariaBusy === 'false'
     const times: number[] = []
     control.click()
-    for (const isReached of [() => document.querySelector('.tuning-catch')?.ariaBusy === 'false', isFinished]) {
+    for (const isReached of [() => document.querySelector('.tuning-downside')?.ariaBusy === 'false', isFinished]) {
       while (!isReached()) await new Promise(requestAnimationFrame)
       times.push(performance.now() - start)
     }
@@ -52,7 +52,7 @@ const timeCurve = (page: Page): Promise<number[]> =>
 /** Moves the slider one stop, and returns the milliseconds until the frame after its verdict is told. */
 const timeMove = (page: Page, setting: string): Promise<number> =>
   page.locator(`[data-param="${setting}"] [type="range"]`).evaluate(async (slider: HTMLInputElement) => {
-    const band = document.querySelector('.tuning-catch')!
+    const band = document.querySelector('.tuning-downside')!
     const start = performance.now()
     const stop = (slider.valueAsNumber + 1) % (Number(slider.max) + 1)
     Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')!.set!.call(slider, stop)

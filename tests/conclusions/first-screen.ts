@@ -1,6 +1,6 @@
 import { test } from 'vitest'
+import { describeWithout } from '../../src/contract/display/comparison-text.ts'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
-import { describeWithout } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { type ParamValue, type ParamValues, withDependentBounds } from '../../src/contract/param.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'

@@ -1,5 +1,5 @@
+import type { ComparisonSummary } from '../../src/contract/display/comparison-text.ts'
 import { formatCell } from '../../src/contract/display/differences.ts'
-import type { WithoutAccount } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import {
   type Figure,
@@ -45,7 +45,7 @@ function measureAdvantages(figures: Readonly<Record<string, Figure>>, own: RunOu
 /** Checks that a sentence has the runs' figures, tells the largest difference, and tells both directions. */
 function* findFalseFigures(
   lab: AnyLab,
-  { figures: told, kind, text }: WithoutAccount,
+  { figures: told, kind, text }: ComparisonSummary,
   own: RunOutcome,
   other: RunOutcome,
 ): Iterable<string> {
@@ -93,7 +93,7 @@ function findOpeningHint(lab: AnyLab): string {
 /** Checks the sentence of Without against the two runs. */
 export function* findFalseAccount(
   lab: AnyLab,
-  account: WithoutAccount,
+  account: ComparisonSummary,
   runs: readonly AnyRun[],
   withIt: RunOutcome,
   withoutIt: RunOutcome,

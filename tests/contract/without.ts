@@ -1,4 +1,4 @@
-import { describeWithout, type WithoutAccount } from '../../src/contract/display/without-text.ts'
+import { type ComparisonSummary, describeWithout } from '../../src/contract/display/comparison-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { validValue } from '../../src/contract/param.ts'
 import { type RunOutcome, readOutcome } from '../../src/contract/without.ts'
@@ -55,7 +55,7 @@ const listStressed = (lab: AnyLab) =>
 /** Plays both runs, and yields the account of each frame with the outcomes that it was made from. */
 function* playBoth(lab: AnyLab, scenario: Scenario) {
   const runs = startBoth(lab, scenario)
-  let account: WithoutAccount | undefined
+  let account: ComparisonSummary | undefined
   for (let second = 0; second <= STORY_LENGTH; second += FRAME) {
     for (const run of runs) playUntil(lab, run, second, MAX_EVENTS)
     if (runs.some((run) => run.now < virtualTime(lab, second))) return

@@ -4,10 +4,10 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { BeatsQuery } from '../../src/explain/beats/index.ts'
 import {
   type ComparedIncident,
+  type ComparisonBeat,
+  findComparisonBeat,
   findOtherValues,
-  findWithoutBeat,
-  type WithoutBeat,
-} from '../../src/explain/without-beat.ts'
+} from '../../src/explain/comparison-beat.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { loadComparison } from '../../src/labs/comparison-catalog.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
@@ -34,11 +34,16 @@ export function finish<Result>(work: Generator<number, Result>): Result {
   }
 }
 
-export const compareRuns = async (lab: AnyLab, period: ComparedIncident): Promise<WithoutBeat> =>
-  finish(findWithoutBeat(lab, await loadComparison(lab.id), period))
+export const compareRuns = async (lab: AnyLab, period: ComparedIncident): Promise<ComparisonBeat> =>
+  finish(findComparisonBeat(lab, await loadComparison(lab.id), period))
 
 /** Returns the last beat of an incident, in a run that was played up to `time`. */
-export const askLastBeat = (lab: AnyLab, scenario: Scenario, time: number, incident: Incident): Promise<WithoutBeat> =>
+export const askLastBeat = (
+  lab: AnyLab,
+  scenario: Scenario,
+  time: number,
+  incident: Incident,
+): Promise<ComparisonBeat> =>
   compareRuns(lab, {
     scenario,
     from: incident.from,

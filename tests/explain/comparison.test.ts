@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { tellLoss } from '../../src/contract/display/comparison-text.ts'
 import { formatCell } from '../../src/contract/display/differences.ts'
 import { listGainCharts } from '../../src/contract/display/layout.ts'
-import { tellLoss } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { listChartedFigures, readOutcome, type Without } from '../../src/contract/without.ts'
 import { startRun } from '../../src/experiment/condition.ts'
 import { type Answer, findAnswer } from '../../src/explain/answer.ts'
 import { fitsBeat } from '../../src/explain/beats/action-beat.ts'
-import type { WithoutBeat } from '../../src/explain/without-beat.ts'
+import type { ComparisonBeat } from '../../src/explain/comparison-beat.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { loadComparison } from '../../src/labs/comparison-catalog.ts'
 import { explainComparison } from '../../src/scenario/comparison.ts'
@@ -25,14 +25,14 @@ import { SITUATIONS } from './situations.ts'
 
 const labs = (await loadLabs()).filter(({ play }) => play)
 
-const conclude = async (lab: AnyLab, scenario: Scenario, time: number): Promise<WithoutBeat> =>
+const conclude = async (lab: AnyLab, scenario: Scenario, time: number): Promise<ComparisonBeat> =>
   askLastBeat(lab, scenario, time, askBeats(await playForBeats(lab, scenario, time)))
 
 /** Compares the whole run, since the account is slow for a long run. */
 const compareWholeRun = async (lab: AnyLab, scenario: Scenario, to: number): Promise<Answer> =>
   compareRuns(lab, { scenario, from: 0, to, isOver: false })
 
-async function concludeLink(link: string): Promise<WithoutBeat> {
+async function concludeLink(link: string): Promise<ComparisonBeat> {
   const { lab, scenario, time } = await openLink(link)
   return conclude(lab, scenario, time)
 }
@@ -65,7 +65,7 @@ function quoteChart(lab: AnyLab, { gain, other: { kind } }: Answer, own: AnyRun,
 }
 
 /** The faults whose usual lesson is not a gain. */
-const LESSONS: Readonly<Record<string, WithoutBeat['kind']>> = {
+const LESSONS: Readonly<Record<string, ComparisonBeat['kind']>> = {
   'backpressure burst': 'noGain',
   'distributed-lock crash': 'noGain',
   'distributed-lock workTime': 'noGain',
@@ -140,7 +140,7 @@ test.each([...exceptions, ...sampleOf(ordinary, 10)])(
 const PRESSES: readonly Press[] = [3, 4.6, 6.3].flatMap((second) => [undefined, 17].map((seed) => ({ second, seed })))
 
 test.each(faults.filter(({ name }) => name in SITUATIONS))('$name also says what its press met', async (each) => {
-  const met = new Set<WithoutBeat['kind']>()
+  const met = new Set<ComparisonBeat['kind']>()
   for (const press of PRESSES) {
     const { beat, context, runs } = await checkPress(each, press)
     const [shown, reason] = SITUATIONS[each.name]!({ ...runs, at: (time) => runUntil(each.lab, runs.scenario, time) })

@@ -1,5 +1,5 @@
 import type { Millis } from '../../src/base/units.ts'
-import type { WithoutBeat } from '../../src/explain/without-beat.ts'
+import type { ComparisonBeat } from '../../src/explain/comparison-beat.ts'
 import { CONTROL_PERIOD } from '../../src/kits/control/loop.ts'
 import type { GatewayWorld } from '../../src/labs/api-gateway/model/world.ts'
 import type { LockWorld } from '../../src/labs/distributed-lock/model/world.ts'
@@ -21,7 +21,7 @@ interface Runs {
 }
 
 /** Reads from the runs' records, and not from the figures that are compared, what the last beat must say of them. */
-type Judge = (runs: Runs) => readonly [kind: WithoutBeat['kind'], reason?: string]
+type Judge = (runs: Runs) => readonly [kind: ComparisonBeat['kind'], reason?: string]
 
 /** Fencing helps if a former holder's write reached the storage after its successor's. */
 const judgeLock: Judge = ({ own }) => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeWithout } from '../../src/contract/display/without-text.ts'
+import { describeWithout } from '../../src/contract/display/comparison-text.ts'
 import type { MessageReading } from '../../src/contract/interception.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'

@@ -5,21 +5,21 @@ import type { Caption } from '../../src/contract/caption.ts'
 import type { LabComparison } from '../../src/contract/comparison.ts'
 import { listComparisonRows, toCompared } from '../../src/contract/display/comparison-table.ts'
 import {
-  formatMean,
-  listDifferences,
-  type Measured,
-  meanOf,
-  selectDifferences,
-} from '../../src/contract/display/differences.ts'
-import {
+  type ComparisonSummary,
   describeChange,
   describeDifference,
   describeWithout,
   findChartedGain,
   summarizeWithout,
   tellLoss,
-  type WithoutAccount,
-} from '../../src/contract/display/without-text.ts'
+} from '../../src/contract/display/comparison-text.ts'
+import {
+  formatMean,
+  listDifferences,
+  type Measured,
+  meanOf,
+  selectDifferences,
+} from '../../src/contract/display/differences.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Figure, RunOutcome, Without } from '../../src/contract/without.ts'
 import {
@@ -282,7 +282,7 @@ test('a reason sees the acts and settings of its period, with both ends', () => 
   expect(params).toEqual({ rate: 3 })
 })
 
-test.each<[WithoutAccount['kind'], Partial<RunOutcome>, Record<string, string>, Reason | undefined]>([
+test.each<[ComparisonSummary['kind'], Partial<RunOutcome>, Record<string, string>, Reason | undefined]>([
   ['off', {}, {}, undefined],
   ['same', {}, { design: 'stateDiagram' }, undefined],
   ['costs', {}, {}, { kind: 'harm', text: 'Price.', isPrice: true }],
@@ -530,7 +530,7 @@ test.each<[Values, string[]]>([
 })
 
 test('a price outweighs only a gain that points the other way, and needs more to overturn a verdict', () => {
-  const weigh = (values: Values, kind?: WithoutAccount['kind']) =>
+  const weigh = (values: Values, kind?: ComparisonSummary['kind']) =>
     describeWithout(lab, ...toOutcomes(values), kind && { kind, text: '', figures: [] }).kind
   const close = (served: number): Values => ({ failed: [1, 9], served: [0, served] })
   expect([weigh(close(10)), weigh(close(10), 'helps'), weigh(close(11), 'helps')]).toEqual(['worse', 'helps', 'worse'])

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { listComparisonRows, toCompared } from '../../src/contract/display/comparison-table.ts'
-import { describeChange } from '../../src/contract/display/without-text.ts'
+import { describeChange } from '../../src/contract/display/comparison-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { type ComparingStep, nameStepSettings } from '../../src/course/model/step-titles.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'

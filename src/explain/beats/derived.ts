@@ -1,7 +1,7 @@
 import { capitalize, type Millis } from '../../base/units.ts'
 import type { BeatRule, Instant } from '../../contract/beats.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
-import { describeAmount } from '../../contract/display/without-text.ts'
+import { describeAmount } from '../../contract/display/comparison-text.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import type { Figure } from '../../contract/without.ts'

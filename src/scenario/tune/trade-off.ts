@@ -203,7 +203,7 @@ async function* chartSlider(
     return keepsRising || high <= incident.until ? chart : { ...chart, testedUpTo: findPlateau(chart.points) }
   }
 
-  // The catch is the price of the end towards which the slider moved, and the gain is that of the end which it left.
+  // The downside is the price of the end towards which the slider moved, and the gain is that of the end which it left.
   const towards = (await isRaised()) ? 'high' : 'low'
   for (const side of ['low', 'high'] as const) {
     const inward = side === 'low' ? ordered : ordered.toReversed()
@@ -219,16 +219,16 @@ async function* chartSlider(
   }
 }
 
-/** Draws the gain, the catch, and the price of any other option which those charts do not show as worse. */
+/** Draws the gain, the downside, and the price of any other option which those charts do not show as worse. */
 async function* chartChoice(
   judge: Judge,
   change: SettingChange,
   values: readonly ParamValue[],
   settingsAt: SettingsAt,
-  { gain, price: caught, tried }: Verdict,
+  { gain, price: downside, tried }: Verdict,
 ) {
   const chosen = [change.before, change.after].flatMap((params) => params[change.setting] ?? [])
-  const drawn = [gain, caught].flatMap((price) => price ?? [])
+  const drawn = [gain, downside].flatMap((price) => price ?? [])
   for (const price of drawn) yield await drawChart(judge, change, { price, tried }, values, settingsAt)
   async function isShownWorse(
     params: ParamValues,
@@ -272,7 +272,7 @@ async function narrowVerdict(
 
 /**
  * Measures what goes wrong at each end of a slider, or with the options of a choice, and yields one chart after another.
- * The charts draw the verdict's gain and catch, from the same runs.
+ * The charts draw the verdict's gain and downside, from the same runs.
  */
 export async function* chartTradeOff(
   judge: Judge,

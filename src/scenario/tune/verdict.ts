@@ -18,13 +18,13 @@ import {
 export interface Verdict {
   /** The price of Before's settings, so its `own` value is Before's. */
   readonly gain: Price | undefined
-  /** The catch, which is the price of After's settings. */
+  /** The downside, which is the price of After's settings. */
   readonly price: Price | undefined
-  /** A sign of trouble in the mechanism, such as flapping, that also rose in the catch's incident. */
+  /** A sign of trouble in the mechanism, such as flapping, that also rose in the downside's incident. */
   readonly symptom?: Price | undefined
   /** The incidents that could be simulated to their end. */
   readonly tried: readonly Incident[]
-  /** The most typical of the runs that show the catch, with its own figures. */
+  /** The most typical of the runs that show the downside, with its own figures. */
   readonly example?: { readonly after: Scenario; readonly until: Millis; readonly own: number; readonly other: number }
 }
 
@@ -84,26 +84,26 @@ async function isLuckOfTiming(judge: Judge, gain: Price, after: ParamValues, bef
 
 /**
  * Selects among Before's prices. Luck is no gain. Of equally severe gains, the one in the user's own incident is what the
- * change was for. Otherwise another figure than the catch's is preferred, so that the two do not seem to contradict each other.
+ * change was for. Otherwise another figure than the downside's is preferred, so that the two do not seem to contradict each other.
  */
 async function findGain(
   judge: Judge,
   after: ParamValues,
   before: ParamValues,
-  caught: Price | undefined,
+  downside: Price | undefined,
 ): Promise<Price | undefined> {
   let gains = (await listPrices(judge, before, after)).prices.filter(({ isOutlier }) => !isOutlier)
   while (gains.length > 0) {
     const first = gains[0]!
     const own = gains.find((each) => isOwn(each) && severityOf(each) === severityOf(first))
-    const gain = own ?? gains.find((each) => !hasSameFigure(each, caught)) ?? first
+    const gain = own ?? gains.find((each) => !hasSameFigure(each, downside)) ?? first
     if (!(await isLuckOfTiming(judge, gain, after, before))) return gain
     gains = gains.filter((each) => each !== gain)
   }
   return undefined
 }
 
-/** Finds the gain and the catch of a change. Both come from the same runs. */
+/** Finds the gain and the downside of a change. Both come from the same runs. */
 export async function findVerdict(judge: Judge, after: ParamValues, before: ParamValues): Promise<Verdict> {
   const { prices, tried } = await listPrices(judge, after, before)
   const gain = await findGain({ ...judge, incidents: tried }, after, before, prices[0])

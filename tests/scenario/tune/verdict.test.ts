@@ -37,7 +37,7 @@ function createJudge(flags: Flags, ...tables: readonly Results[]): Judge {
 
 const judge = (flags: Flags, ...tables: readonly Results[]) => findVerdict(createJudge(flags, ...tables), AFTER, BEFORE)
 
-describe('the catch', () => {
+describe('the downside', () => {
   test.each<[string, Flags, string]>([
     ['is the largest harm, whatever the lab’s order', { small: {}, large: {} }, 'large'],
     ['is a broken guarantee before anything else', { large: {}, small: { isViolation: true } }, 'small'],
@@ -82,7 +82,7 @@ describe('the catch', () => {
 })
 
 describe('the gain', () => {
-  test('is in another figure than the catch, if there is one', async () => {
+  test('is in another figure than the downside, if there is one', async () => {
     const { gain } = await judge({ harm: {}, cost: {} }, { harm: [90, 10] }, { harm: [10, 90], cost: [10, 20] })
     expect(gain?.key).toBe('cost')
   })
@@ -103,7 +103,7 @@ test('an incident that did not end counts as untried', async () => {
   expect((await judge({ harm: {} }, {}, { harm: [1, 1] })).tried).toHaveLength(1)
 })
 
-test('a chart leaves out the runs that the catch does, so that both give the same means', async () => {
+test('a chart leaves out the runs that the downside does, so that both give the same means', async () => {
   const table = createJudge(
     { harm: {} },
     {

@@ -5,7 +5,7 @@ import { PLAY } from '../../../contract/play.ts'
 import { isTunable, withSettings } from '../../../scenario/scenario.ts'
 import { differingFrom, pick } from '../../../scenario/setting-changes.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import type { RunPair, WithoutBeat } from '../../../worker/protocol.ts'
+import type { ComparisonBeat, RunPair } from '../../../worker/protocol.ts'
 import { parseSavedRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { type Comparison, type EditedRun, NO_COMPARISON, type SettingsComparison } from '../session/comparison.ts'
@@ -17,7 +17,7 @@ import { seek } from './playback.ts'
 import { openScenario, pushUndoStep, showVariation } from './run.ts'
 
 /** Selects the last beat that a walkthrough or a clip is showing. */
-export const selectEnding = ({ loan }: Session): WithoutBeat | undefined =>
+export const selectEnding = ({ loan }: Session): ComparisonBeat | undefined =>
   loan && 'ending' in loan.borrower ? loan.borrower.ending : undefined
 
 /** Selects the comparison that the view shows. An embed shows one run, and has a comparison only for its link to the lab. */

@@ -1,7 +1,7 @@
 import './comparison-run.ts'
 import type { Millis } from '../../../base/units.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import type { Command, WithoutBeat } from '../../../worker/protocol.ts'
+import type { Command, ComparisonBeat } from '../../../worker/protocol.ts'
 import { releaseDisplayClock, stepDisplayClock } from '../../ui/display-clock.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { useComparison, useOtherRun } from '../session/other-run.ts'
@@ -20,7 +20,7 @@ const SETTLING_TIME: Millis = 2000
 type ShowAt = (time: Millis, charted?: TimeRange) => Promise<void>
 
 /** Shows the other run of a last beat until the replay ends, in place of the user's comparison. */
-type CompareWith = (beat: WithoutBeat) => void
+type CompareWith = (beat: ComparisonBeat) => void
 
 /**
  * Shows a copy of the current run, which looks as if it played at `speed` but moves only when `work` says so.

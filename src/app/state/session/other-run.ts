@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
-import type { WithoutAccount } from '../../../contract/display/without-text.ts'
+import type { ComparisonSummary } from '../../../contract/display/comparison-text.ts'
 import type { RunOutcome } from '../../../contract/without.ts'
 import type { ResolvedRun } from '../../../scenario/other-run.ts'
 import { type Session, useSession } from './session.ts'
@@ -13,19 +13,19 @@ export interface ComparisonResult {
   readonly time: Millis
   readonly own: RunOutcome
   readonly other: RunOutcome
-  readonly account: WithoutAccount
+  readonly account: ComparisonSummary
   /** Why the figures are not final. Empty if the incident is over. */
   readonly unfinished: string
 }
 
 export interface ComparisonState {
   readonly resolved?: ResolvedRun | undefined
-  /** Absent until the other run has caught up. */
+  /** Absent until the other run has downside up. */
   readonly result?: ComparisonResult | undefined
   /** The key of the figure to chart for both runs. */
   readonly gain?: string | undefined
-  /** The key of the figure that Tune's catch quotes. */
-  readonly caught?: string | undefined
+  /** The key of the figure that Tune's downside quotes. */
+  readonly downside?: string | undefined
 }
 
 /** What is known of Play's comparison. `run/comparison-run.ts` keeps it up to date. */

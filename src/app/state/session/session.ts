@@ -4,7 +4,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { Scenario, Study } from '../../../scenario/scenario.ts'
-import type { Beat, Frame, FrameDetail, StopReason, WhyExplanation, WithoutBeat } from '../../../worker/protocol.ts'
+import type { Beat, ComparisonBeat, Frame, FrameDetail, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
 import { type Comparison, NO_COMPARISON, type SettingsComparison } from './comparison.ts'
 import type { TimeRange } from './time-range.ts'
@@ -56,7 +56,7 @@ export interface Walkthrough {
   /** What the present beat points at. */
   readonly subject?: Pick<Beat, 'object' | 'part' | 'row'> | undefined
   /** The last beat while it is shown. Its comparison takes the place of the user's. */
-  readonly ending?: WithoutBeat | undefined
+  readonly ending?: ComparisonBeat | undefined
 }
 
 /** A feature that takes over the run. `recipe` is Make it happen, and `band` is a drag on the timeline. */

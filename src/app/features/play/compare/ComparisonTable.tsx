@@ -7,13 +7,13 @@ import { type ComparisonState, selectOtherName, useComparison } from '../../../s
 import { useSession } from '../../../state/session/session.ts'
 
 function describeTable(
-  { caught, resolved, result }: ComparisonState,
+  { downside, resolved, result }: ComparisonState,
   told: readonly string[] | undefined,
   showsAll: boolean,
 ) {
   if (!resolved || !result) return undefined
   const { account, other, own, time, unfinished } = result
-  const quoted = [...(told ?? account.figures), ...(caught ? [caught] : [])]
+  const quoted = [...(told ?? account.figures), ...(downside ? [downside] : [])]
   const rows = listComparisonRows(resolved.lab, own, other, quoted, { isFault: resolved.isFault, showsAll })
   // A running clock would lay the table out again in every frame.
   const period = useSession.getState().playing ? 'So far' : `Up to ${formatEventTime(time)}`

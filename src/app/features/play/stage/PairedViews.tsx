@@ -15,7 +15,7 @@ import ComparisonTable from '../compare/ComparisonTable.tsx'
 import { OtherRunMenu } from '../compare/OtherRunMenu.tsx'
 import { Pair, RunPicture, useIsOwnRun } from '../compare/Pair.tsx'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
-import { Catch } from '../tuning/Catch.tsx'
+import { Downside } from '../tuning/Downside.tsx'
 import { arrangeFigures, COMPACT_HEIGHT, DEFAULT_SYSTEM_HEIGHT, TITLE_HEIGHT } from './arrangement.ts'
 import { LabView, UNTOUCHABLE } from './LabView.tsx'
 import { USUAL_DIAGRAM } from './Overview.tsx'
@@ -125,7 +125,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
   )
 }
 
-/** The sentence, Tune's catch and the caption. */
+/** The sentence, Tune's downside and the caption. */
 function Footer({ lab, isShort, caption }: Pick<PairedViewsProps, 'lab' | 'caption'> & { readonly isShort: boolean }) {
   const isTuning = useSession((session) => getTuning(session)?.setting !== undefined)
   return (
@@ -136,7 +136,7 @@ function Footer({ lab, isShort, caption }: Pick<PairedViewsProps, 'lab' | 'capti
         </div>
         {caption && <div className="paired-caption">{caption}</div>}
       </div>
-      {isTuning && <Catch lab={lab} />}
+      {isTuning && <Downside lab={lab} />}
     </>
   )
 }

@@ -10,7 +10,7 @@ import { describeLimit, describeRuns, namePrice } from './trade-off-text.ts'
 
 const SIDES = { low: 'Too low', high: 'Too high' } as const
 
-/** What goes wrong at each end of a setting, or with each of its options. `Catch` has it measured. */
+/** What goes wrong at each end of a setting, or with each of its options. `Downside` has it measured. */
 export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; readonly setting: string }) {
   const { change, charts, failure, isDone } = useTradeOff()
   const title = `Other incidents: trade-off of ${lab.params[setting].label}`

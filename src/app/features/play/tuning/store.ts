@@ -37,12 +37,12 @@ let opened: Scenario | undefined
 export const hasSameFaults = (a: Scenario, b: Scenario): boolean =>
   a.lab === b.lab && a.seed === b.seed && serializeActs(a.acts) === serializeActs(b.acts)
 
-/** Opens the run that the catch tells. The verdict and the charts stay as they are. */
-export function showCatch(): void {
+/** Opens the run that the downside tells. The verdict and the charts stay as they are. */
+export function showDownside(): void {
   const example = useTradeOff.getState().verdict?.example
   if (!example) return
   opened = example.after
-  useComparison.setState({ caught: useTradeOff.getState().verdict!.price?.key })
+  useComparison.setState({ downside: useTradeOff.getState().verdict!.price?.key })
   showIncident(example.after, example.until)
 }
 

@@ -1,8 +1,8 @@
 import { formatRoundedDuration } from '../../../../base/units.ts'
 import { formatList } from '../../../../base/word-list.ts'
+import { describeValues } from '../../../../contract/display/comparison-text.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
-import { describeValues } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValue } from '../../../../contract/param.ts'
 import type { Incident } from '../../../../scenario/tune/incidents.ts'
@@ -55,8 +55,8 @@ export function describeLimit(lab: AnyLab, setting: string, chart: TradeOffChart
   return `${side ? UNTESTED_END : 'Other faults may show harm.'} Tried: ${faults}.`
 }
 
-/** Tells the catch of the user's settings, with the figures of the run that Show me opens. It never recommends a value. */
-export function describeCatch(lab: AnyLab, verdict: Verdict, { after, before }: SettingChange): string {
+/** Tells the downside of the user's settings, with the figures of the run that Show me opens. It never recommends a value. */
+export function describeDownside(lab: AnyLab, verdict: Verdict, { after, before }: SettingChange): string {
   const { example, price, symptom, tried } = verdict
   if (listOwnChanges(lab, after, before).length === 0) return 'Both runs have the same settings.'
   if (tried.length === 0) return `Untested. ${TOO_LARGE}`

@@ -1,4 +1,4 @@
-import type { WithoutBeat } from '../../../../worker/protocol.ts'
+import type { ComparisonBeat } from '../../../../worker/protocol.ts'
 import { requestIncident, requestLastBeat } from '../../../state/run/walkthrough/incident.ts'
 import { toLinkFields } from '../../../state/session/comparison.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
@@ -10,7 +10,7 @@ import { findClipRange } from './clip-plan.ts'
  * Returns the last beat of the walkthrough that a range belongs to. A range that ends before the incident's last beats is
  * compared only that far. There is none in a lesson, if the user chose another run, or if the range has no incident.
  */
-export async function requestClipEnding(range: TimeRange, signal: AbortSignal): Promise<WithoutBeat | undefined> {
+export async function requestClipEnding(range: TimeRange, signal: AbortSignal): Promise<ComparisonBeat | undefined> {
   const { comparison, frame, lab, speed } = useSession.getState()
   const hasOtherRun = comparison.kind !== 'none' && !toLinkFields(comparison).without
   if (!frame || !lab?.play || hasOtherRun || useLesson.getState().active) return undefined

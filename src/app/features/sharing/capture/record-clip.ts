@@ -1,4 +1,4 @@
-import type { WithoutBeat } from '../../../../worker/protocol.ts'
+import type { ComparisonBeat } from '../../../../worker/protocol.ts'
 import { replayRun } from '../../../state/run/replay.ts'
 import { requestIncident } from '../../../state/run/walkthrough/incident.ts'
 import { useOtherRun } from '../../../state/session/other-run.ts'
@@ -28,7 +28,7 @@ const CHART_SPAN = 1.25 * CLIP_LENGTH
 function listCaptions(
   { captions, hasEnding, times }: ClipPlan,
   view: HTMLElement,
-  ending: WithoutBeat | undefined,
+  ending: ComparisonBeat | undefined,
 ): readonly ClipCaption[] {
   const frame = times.length - 1
   const sentence = ending?.text ?? view.querySelector('.without-account')?.textContent
@@ -40,7 +40,7 @@ function listCaptions(
 /** Replays the run in the visible view, and takes a picture at each time of the plan. An ending has the last one. */
 async function film(
   plan: ClipPlan,
-  ending: WithoutBeat | undefined,
+  ending: ComparisonBeat | undefined,
   onProgress: (share: number) => void,
   signal: AbortSignal,
 ): Promise<Film> {
@@ -63,7 +63,7 @@ async function film(
         compareWith(ending)
         await showAt(times[0]!)
       }
-      const showEnding = async (beat: WithoutBeat, { element }: Sheet): Promise<void> => {
+      const showEnding = async (beat: ComparisonBeat, { element }: Sheet): Promise<void> => {
         const { time } = beat.position
         await showAt(
           time,

@@ -19,7 +19,7 @@ import { Controls, LoadAndFaultSliders } from '../../play/parameters/Controls.ts
 import { FaultButton, useFaultOffer } from '../../play/playback/FaultButton.tsx'
 import { CaptionBar } from '../../play/stage/CaptionBar.tsx'
 import { FittedCharts } from '../../play/stage/ChartArea.tsx'
-import { Catch } from '../../play/tuning/Catch.tsx'
+import { Downside } from '../../play/tuning/Downside.tsx'
 import { Diagram, Picture, PictureOfBoth, TitledFigure } from './Figures.tsx'
 
 interface RunSlideProps {
@@ -77,7 +77,7 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
       </TitledFigure>
       <div className="slide-text">
         {isPaired ? <PairSentence /> : <CaptionBar tab={tab} prefersStep />}
-        {isTuning && <Catch lab={lab} />}
+        {isTuning && <Downside lab={lab} />}
         <div className="slide-controls">
           <FaultButton lab={lab} />
           <LoadAndFaultSliders lab={lab} />

@@ -1,4 +1,4 @@
-import type { Command, Frame, Incident, WithoutBeat } from '../../../../worker/protocol.ts'
+import type { Command, ComparisonBeat, Frame, Incident } from '../../../../worker/protocol.ts'
 import { listOthersActs } from '../../page/received.ts'
 import { findPreset } from '../../session/scenario-edits.ts'
 import { useSession } from '../../session/session.ts'
@@ -32,7 +32,7 @@ export async function requestLastBeat(
   { end, scenario }: Frame,
   signal: AbortSignal,
   onProgress?: (share: number) => void,
-): Promise<WithoutBeat> {
+): Promise<ComparisonBeat> {
   const period = { scenario, from, to: Math.min(to, end.time), isOver, harm }
   const job = { kind: 'without', lab: scenario.lab, ...period } as const
   const { result } = await runBackgroundJob(job, ({ done, total }) => onProgress?.(done / total), signal)

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { quoteUntrusted } from '../../../../scenario/notice.ts'
 import { paramsAt } from '../../../../scenario/run.ts'
-import type { Beat, Frame, Incident, WithoutBeat } from '../../../../worker/protocol.ts'
+import type { Beat, ComparisonBeat, Frame, Incident } from '../../../../worker/protocol.ts'
 import { updateUrl } from '../../page/history.ts'
 import { takeSnapshot } from '../../page/snapshot.ts'
 import { showTextNotice, useSession } from '../../session/session.ts'
@@ -57,7 +57,7 @@ class Player {
   readonly #loan: BorrowedRun
   #move = new AbortController()
   /** The last beat, or the reason why there is none. */
-  #comparison: Promise<WithoutBeat | string> | undefined
+  #comparison: Promise<ComparisonBeat | string> | undefined
   /** Whether the latest move is played, and not a jump. */
   isPlayingToBeat = false
 
@@ -91,7 +91,7 @@ class Player {
     return this.#move.signal
   }
 
-  #compare(incident: Incident, frame: Frame): Promise<WithoutBeat | string> {
+  #compare(incident: Incident, frame: Frame): Promise<ComparisonBeat | string> {
     const report = (compared: number): void => useWalkthrough.setState({ compared })
     this.#comparison ??= requestLastBeat(incident, frame, this.#loan.signal, report).then(
       (beat) => {

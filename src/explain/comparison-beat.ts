@@ -15,7 +15,7 @@ import type { Incident } from './types.ts'
 export type ComparedIncident = Omit<ComparedPeriod, 'setting'> & Pick<Incident, 'harm'>
 
 /** The last beat of a walkthrough. It stands at the instant whose totals it quotes. */
-export interface WithoutBeat extends Answer {
+export interface ComparisonBeat extends Answer {
   readonly position: Position
 }
 
@@ -34,11 +34,11 @@ export function* findOtherValues(
 }
 
 /** Compares an incident with another run, and yields the completed share. Throws if a run stops early. */
-export function* findWithoutBeat(
+export function* findComparisonBeat(
   lab: AnyLab,
   comparison: LabComparison,
   period: ComparedIncident,
-): Generator<number, WithoutBeat> {
+): Generator<number, ComparisonBeat> {
   const setting = yield* findOtherValues(lab, period.scenario, period.harm)
   const work = findAnswer(lab, comparison, { ...period, setting })
   // The number of replays is not known in advance, so each fills half of what remains.

@@ -13,7 +13,7 @@ import {
 } from './differences.ts'
 
 /** What two runs show at one instant. */
-export interface WithoutAccount {
+export interface ComparisonSummary {
   /**
    * `same`: no clear difference. `costs`: a price and no gain. `pending`: the
    * latest fault has not reached both runs. `off`: the user's own run has the mechanism off too.
@@ -62,12 +62,12 @@ const exceedsLoss = (cause: Difference, { figure, gap, own }: Difference): boole
 
 /** Joins a selection into one or two sentences that follow `opening`. `link` opens the second. */
 function compose(
-  kind: WithoutAccount['kind'],
+  kind: ComparisonSummary['kind'],
   opening: string,
   link: string,
   { cause, leading, opposite }: Selection,
   tell: (difference: Difference) => string,
-): WithoutAccount {
+): ComparisonSummary {
   const [lead, ...further] = leading.map(tell)
   const first = cause
     ? [`${lead}, ${exceedsLoss(cause, leading[0]!) ? 'and' : 'because'} ${tell(cause)}`, ...further].join('. Also, ')
@@ -78,7 +78,11 @@ function compose(
 }
 
 /** Tells a gain, and then the larger price with its cause. */
-function composeTrade(opening: string, selection: Selection, tell: (difference: Difference) => string): WithoutAccount {
+function composeTrade(
+  opening: string,
+  selection: Selection,
+  tell: (difference: Difference) => string,
+): ComparisonSummary {
   const { opposite: gains } = selection
   const lead = `${opening} ${gains.map(tell).join(', and ')}. In return,`
   const price = compose('worse', lead, '', { ...selection, opposite: [] }, tell)
@@ -95,7 +99,7 @@ const listAll = (
   without: Without,
   own: RunOutcome,
   other: RunOutcome,
-  previous?: WithoutAccount,
+  previous?: ComparisonSummary,
 ): readonly Difference[] =>
   listDifferences({ ...figuresOf(without), ...without.causes }, [own], [other], previous?.figures).filter(
     ({ figure: { definedBy = '' } }) => own.terms?.[definedBy] === other.terms?.[definedBy],
@@ -108,7 +112,7 @@ const findGain = ({ gains }: Without, differences: readonly Difference[]): Diffe
 function decide(
   without: Without,
   differences: readonly Difference[],
-  previous?: WithoutAccount,
+  previous?: ComparisonSummary,
 ): 'helps' | 'worse' | 'costs' {
   const gain = findGain(without, differences)
   if (!gain) return differences[0]!.isBetter ? 'helps' : 'costs'
@@ -122,8 +126,8 @@ function weighMechanism(
   without: Without,
   withIt: RunOutcome,
   withoutIt: RunOutcome,
-  previous?: WithoutAccount,
-): WithoutAccount {
+  previous?: ComparisonSummary,
+): ComparisonSummary {
   const { name, hint } = withIt
   const all = listAll(without, withIt, withoutIt, previous)
   const differences = all.filter(({ key }) => key in without.gains || key in without.prices)
@@ -147,7 +151,7 @@ const fillTerms = (text: string, terms: RunOutcome['terms']): string =>
   text.replace(/\{(\w+)\}/g, (mark, term: string) => terms?.[term] ?? mark)
 
 /** Fills in the settings that the text quotes, and adds a notice if the two runs had different faults. */
-function complete(account: WithoutAccount, own: RunOutcome, other: RunOutcome): WithoutAccount {
+function complete(account: ComparisonSummary, own: RunOutcome, other: RunOutcome): ComparisonSummary {
   const text = fillTerms(account.text, own.terms)
   const missedOneRun = own.intercepted?.some((hit, index) => hit !== (other.intercepted?.[index] ?? hit))
   return { ...account, text: missedOneRun ? `${text} ${UNEQUAL_FAULTS}` : text }
@@ -161,8 +165,8 @@ export function describeWithout(
   lab: AnyLab,
   withIt: RunOutcome,
   withoutIt: RunOutcome,
-  previous?: WithoutAccount,
-): WithoutAccount {
+  previous?: ComparisonSummary,
+): ComparisonSummary {
   const { hint, isOff, name } = withIt
   if (isOff) return { kind: 'off', text: `These settings leave both runs without ${name}. ${hint}`.trim(), figures: [] }
   const delay = withIt.awaits ?? withoutIt.awaits
@@ -181,10 +185,10 @@ export interface Change {
 }
 
 /** Words the differences of a change. A broken guarantee leads, because no gain pays for it. */
-function weighChange({ isFault, leadsWithGain, name }: Change, differences: readonly Difference[]): WithoutAccount {
+function weighChange({ isFault, leadsWithGain, name }: Change, differences: readonly Difference[]): ComparisonSummary {
   const [first] = differences
   if (!first) return { kind: 'same', text: `With ${name}, there is no clear difference so far.`, figures: [] }
-  const tell = (kind: WithoutAccount['kind'], opening: string, link: string): WithoutAccount =>
+  const tell = (kind: ComparisonSummary['kind'], opening: string, link: string): ComparisonSummary =>
     compose(kind, `With ${name},${opening}`, link, selectDifferences(differences, kind !== 'worse'), (each) =>
       tellCharted(each),
     )
@@ -205,8 +209,8 @@ export function describeChange(
   own: RunOutcome,
   other: RunOutcome,
   change: Change,
-  previous?: WithoutAccount,
-): WithoutAccount {
+  previous?: ComparisonSummary,
+): ComparisonSummary {
   const without = withoutOf(lab)
   const isOwnHarm = ({ figure, key }: Difference): boolean => key in without.gains && !figure.isInternal
   const differences = listAll(without, own, other, previous)
@@ -231,13 +235,18 @@ const findUnclearHarm = ({ gains }: Without, own: RunOutcome, other: RunOutcome)
     })[0]
 
 /** Returns the differences that an account reports, in its order. */
-function listReported(lab: AnyLab, account: WithoutAccount, own: RunOutcome, other: RunOutcome): readonly Difference[] {
+function listReported(
+  lab: AnyLab,
+  account: ComparisonSummary,
+  own: RunOutcome,
+  other: RunOutcome,
+): readonly Difference[] {
   const all = listAll(withoutOf(lab), own, other, account)
   return account.figures.flatMap((key) => all.filter((each) => each.key === key))
 }
 
 /** Returns the key of the figure that an account calls the gain, or else that of the lab's first gain that applies. */
-export function findChartedGain(lab: AnyLab, account: WithoutAccount, own: RunOutcome, other: RunOutcome): string {
+export function findChartedGain(lab: AnyLab, account: ComparisonSummary, own: RunOutcome, other: RunOutcome): string {
   const gains = Object.keys(withoutOf(lab).gains)
   const reported = listReported(lab, account, own, other).find(({ isBetter }) => isBetter)
   return reported?.key ?? gains.find((key) => !Number.isNaN(own.figures[key])) ?? gains[0]!
@@ -272,7 +281,7 @@ export function tellLoss(
 }
 
 /** An account with at most one gain and one price. */
-export interface WithoutSummary extends WithoutAccount {
+export interface WithoutSummary extends ComparisonSummary {
   /** Whether it reports one of the lab's gains or, while no gain differs, less of a price that shows trouble. */
   readonly hasGain: boolean
   /** The comparison's first sentence. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { listTimelineRows } from '../../src/app/charts/rows.ts'
-import { summarizeWithout } from '../../src/contract/display/without-text.ts'
+import { summarizeWithout } from '../../src/contract/display/comparison-text.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
 import { figuresOf } from '../../src/contract/without.ts'
 import { fitsBeat } from '../../src/explain/beats/action-beat.ts'
-import type { WithoutBeat } from '../../src/explain/without-beat.ts'
+import type { ComparisonBeat } from '../../src/explain/comparison-beat.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
@@ -21,10 +21,15 @@ const outage = (from: number, to: number): PlannedAct[] => [
   { at: to, do: 'heal' },
 ]
 
-const compareBreaker = (acts: readonly PlannedAct[], from: number, to: number, isOver = true): Promise<WithoutBeat> =>
+const compareBreaker = (
+  acts: readonly PlannedAct[],
+  from: number,
+  to: number,
+  isOver = true,
+): Promise<ComparisonBeat> =>
   compare(breaker, { scenario: { ...presetScenario(breaker, 'play'), acts }, from, to, isOver })
 
-const countsIn = ({ text }: WithoutBeat): number[] => text.match(/\d+/g)!.map(Number)
+const countsIn = ({ text }: ComparisonBeat): number[] => text.match(/\d+/g)!.map(Number)
 
 test('the beat stands at the end, and also tells the price that is paid after it', async () => {
   const { position, text } = await compareBreaker(outage(5000, 15_000), 4000, 25_000)

@@ -4,11 +4,11 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { isOwn } from '../../../../scenario/tune/prices.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
-import { followTuning, hasSameFaults, showCatch, useTradeOff } from './store.ts'
-import { describeCatch, describeExample } from './trade-off-text.ts'
+import { followTuning, hasSameFaults, showDownside, useTradeOff } from './store.ts'
+import { describeDownside, describeExample } from './trade-off-text.ts'
 
 /** Says whether the user's settings do worse in one of Tune's incidents, and opens the run that shows it. */
-export function Catch({ lab }: { readonly lab: AnyLab }) {
+export function Downside({ lab }: { readonly lab: AnyLab }) {
   useEffect(() => followTuning(lab), [lab])
   const { verdict, change, failure } = useTradeOff()
   const { example, price } = verdict ?? {}
@@ -18,14 +18,14 @@ export function Catch({ lab }: { readonly lab: AnyLab }) {
   const waiting = failure === undefined ? 'Simulating whole incidents…' : `Untested. ${failure}`
   return (
     <section
-      className="tuning-catch"
+      className="tuning-downside"
       aria-label="Other incidents"
       data-found={price !== undefined}
       aria-busy={!verdict && failure === undefined}
     >
       <p role="status">
         <b>{price && isOwn(price) ? 'Your incident, rerun to its end.' : 'Other incidents.'}</b>{' '}
-        <Quantities text={verdict && change ? describeCatch(lab, verdict, change) : waiting} />
+        <Quantities text={verdict && change ? describeDownside(lab, verdict, change) : waiting} />
       </p>
       <button
         type="button"
@@ -33,7 +33,7 @@ export function Catch({ lab }: { readonly lab: AnyLab }) {
         style={{ visibility: price ? undefined : 'hidden' }}
         aria-disabled={isShown}
         data-hint={price && describeExample(price)}
-        onClick={isShown ? undefined : showCatch}
+        onClick={isShown ? undefined : showDownside}
       >
         {isShown ? 'Shown' : 'Show me'}
       </button>
