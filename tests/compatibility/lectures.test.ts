@@ -2,7 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import { findOpeningSlide, readProgram } from '../../src/app/state/lecture/address.ts'
 import { listSlides } from '../../src/app/state/lecture/slides.ts'
+import { listCountedBeats } from '../../src/app/state/run/walkthrough/chapters.ts'
 import { withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
+import { tellLink } from '../explain/ask-beats.ts'
 import { labsWithLesson } from '../lessons/load.ts'
 import { loadFixtures } from './fixtures.ts'
 
@@ -56,4 +58,15 @@ describe.each(releases)('lectures of %s', (_, { beat, incident, lessons }) => {
     for (const [step, slides] of Object.entries(ranges))
       for (const slide of slides) expect(await findStepOfSlide(lab, slide), `slide ${slide}`).toBe(step)
   })
+})
+
+// The times, in tenths of a second, of the beats that 0.12.0 showed as slides 1, 2, 3 and so on, without the outcome.
+test.each([
+  ['circuit-breaker/play?acts=5000:kill;14000:heal&at=22000', [50, 60, 70, 135, 140, 193]],
+  ['circuit-breaker/play?acts=3000:kill;15000:heal&at=27000', [30, 43, 53, 118, 150, 176]],
+  ['backpressure/play?acts=3000:slowdown=6;10000:slowdown=1&at=17000', [30, 40, 61, 64, 100, 101]],
+])('the whole slide numbers of %s open the events that they did in 0.12.0', async (link, times) => {
+  const { beats, chapters } = await tellLink(`#/${link}`)
+  const opened = listCountedBeats(chapters).slice(0, -2)
+  expect(opened.map((index) => Math.round(beats[index]!.position.time / 100))).toEqual(times)
 })

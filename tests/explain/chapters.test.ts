@@ -172,23 +172,21 @@ test('a beat is found in its chapter, with its delay', () => {
   expect([0, 2, 4, 6].map((beat) => formatBeatAddress([chapter, chapter], beat))).toEqual(['1.1', '1.3', '2.2', '3.1'])
 })
 
-test.each([
-  [[], [0]],
-  [[3], [0, 1, 2, 3]],
-  [
-    [4, 4],
-    [0, 1, 2, 4, 5, 6, 7, 8],
-  ],
-  [
-    [5, 5, 5],
-    [0, 2, 5, 7, 10, 12, 14, 15],
-  ],
-])('in chapters of %j beats, a released link’s slide counts %j', (lengths, counted) => {
-  const toBeats = (length: number) => [...Array(length - 1).fill(beatAt(0)), beatAt(0, '', 'outcome')]
-  expect(listCountedBeats(lengths.map((length) => ({ heading: '', start: 0, beats: toBeats(length) })))).toEqual(
-    counted,
-  )
-})
+// Each word is a chapter: `a` is its action, `e` an event, `r` a recovery and `o` its outcome. Capitals are counted.
+test.each(['', 'AEO', 'AEEo AEO', 'AEEEo AeRO', 'AEEEo AEeO', 'AEEEeo Aeo AeO', 'Aeo Ao Ao Ao Ao Aro aO'])(
+  'a released link’s slide counts the beats of %j, and then the comparison',
+  (story) => {
+    const roles = { a: 'action', e: 'harm', r: 'response', o: 'outcome' } as const
+    const toBeat = (letter: string): Beat => ({
+      ...beatAt(0, '', roles[letter as keyof typeof roles]),
+      tone: letter === 'r' ? 'fine' : 'failed',
+    })
+    const words = story.toLowerCase().split(' ')
+    const chapters = words.map((word) => ({ heading: '', start: 0, beats: [...word].map(toBeat) }))
+    const letters = [...story.replaceAll(' ', ''), 'C']
+    expect(listCountedBeats(chapters)).toEqual(letters.flatMap((letter, index) => (letter < 'a' ? index : [])))
+  },
+)
 
 test.each([
   ['1,000.5 of 2 in 3 s', true],

@@ -23,14 +23,16 @@ export function formatBeatAddress(chapters: readonly Chapter[], beat: number): s
 }
 
 /**
- * Lists the indices of the beats that a link's whole `slide` counts. Such a link can be older than chapters, when a story
- * was shorter and had only its last outcome. The comparison follows them.
+ * Lists the indices of the beats that a link's whole `slide` counts. Such a link is older than chapters. A story then had
+ * room for its last outcome, its actions, the recovery that ended it and its first events. The comparison follows them.
  */
 export function listCountedBeats(chapters: readonly Chapter[]): readonly number[] {
   const beats = chapters.flatMap((chapter) => chapter.beats)
-  const told = beats.flatMap(({ role }, index) => (role !== 'outcome' || index === beats.length - 1 ? index : []))
-  const step = Math.max(1, (told.length - 1) / (SUMMARY_LENGTH - 1))
-  return [...told.slice(0, SUMMARY_LENGTH).map((_, index) => told[Math.round(index * step)]!), beats.length]
+  const actions = beats.filter(({ role }) => role === 'action')
+  const events = beats.filter(({ role }) => role !== 'action' && role !== 'outcome')
+  const recovery = events.slice(-1).filter(({ tone }) => tone === 'fine')
+  const told = [...new Set([...beats.slice(-1), ...actions, ...recovery, ...events])].slice(0, SUMMARY_LENGTH)
+  return [...beats.flatMap((beat, index) => (told.includes(beat) ? index : [])), beats.length]
 }
 
 /** Says when a beat came in its chapter: "2 s later". */
