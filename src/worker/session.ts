@@ -164,10 +164,10 @@ export class Session {
 
   *#open(command: Omit<Extract<Command, { kind: 'open' }>, 'kind'>): Work {
     const { scenario, position = START, breakpoints = [], furthest = 0, captionAt = Infinity } = command
+    const shown = command.isLinked ? undefined : this.#running?.run.simulation.position
     // A variation reopens the run at its present time, where a step is told again.
-    const isReopened = !command.isLinked && this.#running?.run.simulation.now === position.time
-    // An undo step names an event, also if the run had been opened at a time and told no step.
-    const isAtTime = isReopened ? this.#openedAtTime?.time === position.time : position.event >= LAST_EVENT
+    const keepsStep = shown?.time === position.time && !isSamePosition(this.#openedAtTime, shown)
+    const namesEvent = position.event < LAST_EVENT
     const named = this.#labs.find((candidate) => candidate.id === scenario.lab)
     if (!named) throw new Error(`Unknown lab ${scenario.lab}`)
     const lab = labOf(named, scenario.params)
@@ -185,7 +185,8 @@ export class Session {
     this.#stopAt(breakpoints)
     if (furthest > position.time) yield* this.#seek({ time: furthest, event: Infinity })
     for (const step of stepsToPosition(position, run.simulation)) yield* this.#seek(position, step)
-    this.#openedAtTime = isAtTime ? run.simulation.position : undefined
+    // An undo step always names an event. If that is where the run had been opened at a time, it still tells no step.
+    if (!namesEvent || !shown) this.#openedAtTime = namesEvent || keepsStep ? undefined : run.simulation.position
     if (captionAt >= 0 && captionAt < run.simulation.now) {
       const { simulation } = (yield* this.#recordedAt(captionAt)).run
       shownCaption.hold({ caption: readCaption(lab, simulation), time: captionAt }, run.simulation)

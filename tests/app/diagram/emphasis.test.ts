@@ -85,6 +85,28 @@ test('a link to a time shows the traffic, and a link to an event shows its step'
   expect(stepAt(LAST_EVENT, true)).toBeUndefined()
 })
 
+test('Undo returns the step of an action, and none where a link had opened at that time', async () => {
+  const { at, session } = await open('rate-limiting', 'bucket')
+  const { scenario } = at(0)
+  const tellStep = () => session.handle({ id: 0, kind: 'step' }).step
+  const linked = session.handle({
+    id: 0,
+    kind: 'open',
+    scenario,
+    position: { time: 3000, event: LAST_EVENT },
+    isLinked: true,
+  })
+  const burst = session.handle({ id: 0, kind: 'act', act: { do: 'burst' } })
+  const step = tellStep()
+  expect(step).toBeDefined()
+  session.handle({ id: 0, kind: 'act', act: { set: { background: 20 } } })
+  session.handle({ id: 0, kind: 'open', scenario: burst.scenario, position: burst.position })
+  expect(tellStep()).toEqual(step)
+  at(9000)
+  session.handle({ id: 0, kind: 'open', scenario, position: linked.position })
+  expect(tellStep()).toBeUndefined()
+})
+
 test('a single path replaces the traffic', async () => {
   const { at, lab } = await open('rate-limiting', 'bucket', flood)
   const { marks, nodes } = readEmphasis(lab, 'bucket', at(10_000), [{ key: 'takes' }, { key: 'allows' }])
