@@ -96,6 +96,13 @@ describe('display options', () => {
     '/lab?say=&edits=&speed=fast&course=&playing=no&expanded=no&why=&captionAt=0&walkthrough=&since=',
   ])('%s has none', (link) => expect(parseDisplayOptions(link)).toEqual({}))
 
+  test.each([
+    [98, '😀'],
+    [99, ''],
+  ])('cut a caption of %i letters and an emoji between characters', (count, end) => {
+    expect(parseDisplayOptions(`/lab?say=${'x'.repeat(count)}😀`).say).toBe('x'.repeat(count) + end)
+  })
+
   test('have a caption of at most 100 characters', () => {
     expect(parseDisplayOptions(`/lab?say=${'x'.repeat(101)}`).say).toHaveLength(100)
   })

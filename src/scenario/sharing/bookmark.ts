@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { cutText } from '../../base/text.ts'
 
 /** A saved position in a run, with everything needed to display it again. The field names are part of stored data. */
 export interface Bookmark {
@@ -71,7 +72,7 @@ export function withDisplayOptions(link: string, options: DisplayOptions): strin
 export function parseDisplayOptions(link: string): DisplayOptions {
   const query = new URLSearchParams(link.replace(/^[^?]*/, ''))
   return {
-    say: query.get('say')?.slice(0, MAX_LINK_CAPTION_LENGTH) || undefined,
+    say: cutText(query.get('say') ?? '', MAX_LINK_CAPTION_LENGTH) || undefined,
     picture: query.get('picture') ?? undefined,
     edits: query.get('edits') || undefined,
     speed: Number(query.get('speed')) || undefined,

@@ -144,6 +144,14 @@ test('undo history survives navigating away and back, including from the home pa
   await until(() => expect(here.run().acts).not.toContainEqual({ at: 4000, do: 'burst' }))
 })
 
+test('leaving while Share is open does not write the run to the next address', async () => {
+  const here = await busy('#/circuit-breaker/play')
+  const { openDialog } = await import('../../../src/app/state/page/dialogs.ts')
+  openDialog({ shown: 'share' })
+  follow('#/about')
+  await until(() => expect([here.kind(), location.hash]).toEqual(['about', '#/about']))
+})
+
 test('a reload restores the run despite other data in session storage', async () => {
   const first = await busy()
   first.pause()
@@ -332,3 +340,25 @@ test.each([
     frame: { position: { time: 25_000 }, scenario: { params: { failuresToOpen: 9 } } },
   })
 })
+
+test.each(['#/circuit-breaker/play?at=3000', '#/circuit-breaker?lesson=2'])(
+  'the address of %s follows the message, which a reload keeps',
+  async (link) => {
+    history.pushState(null, '', link)
+    const first = await page()
+    const { setSentence } = await import('../../../src/app/state/session/session.ts')
+    const { closeDialog, openDialog } = await import('../../../src/app/state/page/dialogs.ts')
+    await until(() => expect(first.state().frame).toBeDefined())
+    await first.pauseAndWait()
+    openDialog({ shown: 'share' })
+    for (const message of ['One', 'Two']) {
+      setSentence(message)
+      await until(() => expect(location.hash).toContain(`say=${message}`))
+    }
+    setSentence('Three')
+    closeDialog()
+    unload()
+    const again = await page()
+    await until(() => expect(again.state().sentence).toBe('Three'))
+  },
+)

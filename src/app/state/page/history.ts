@@ -22,7 +22,7 @@ import { usePreferences } from '../storage/preferences.ts'
 import { recordLastRun } from '../storage/progress.ts'
 import { readStoredText, storeText, toScopedKey } from '../storage/storage.ts'
 import { toAbsoluteUrl } from './address.ts'
-import { openDialog } from './dialogs.ts'
+import { openDialog, useDialogs } from './dialogs.ts'
 import { usePanels } from './panels.ts'
 import { type SavedRun, type StoredSnapshot, savedRunsSchema } from './saved-run.ts'
 import { takeSnapshot } from './snapshot.ts'
@@ -117,6 +117,10 @@ export function persistCurrentRun(): void {
   const writeSoon = (): void => {
     if (activeEntry !== undefined) timer ??= setTimeout(write, URL_INTERVAL)
   }
+  // Only the address holds the message, so it is written as soon as Share closes, unless Back has closed it.
+  useDialogs.subscribe((_, before) => {
+    if (before.shown === 'share' && !pendingOpen.current && getHistoryEntryId() === activeEntry) updateUrl()
+  })
   useViewEdits.subscribe(writeSoon)
   usePanels.subscribe(
     ({ isExpanded, isWhyOpen }, before) =>
@@ -130,6 +134,7 @@ const wasEdited = (session: Session, before: Session): boolean =>
   (['opened', 'past', 'requested', 'study', 'breakpoints', 'playing', 'speed', 'pinned', 'pinnedEvent'] as const).some(
     (field) => session[field] !== before[field],
   ) ||
+  session.sentence !== before.sentence ||
   session.comparison !== before.comparison ||
   session.loan !== before.loan ||
   session.frame?.scenario.acts.length !== before.frame?.scenario.acts.length
@@ -199,9 +204,9 @@ export function updateUrl(): void {
   const opening = toOpening(shared, session.playing)
   const link = encodeLinkIfShort(opening.shared)
   const options = { ...opening.options, course: usePanels.getState().course }
-  // A lesson step has a short address until the user changes its run.
+  // A lesson step has a short address until the user changes its run, or gives it a message.
   const address =
-    active && isStepUnchanged(active)
+    active && isStepUnchanged(active) && !session.sentence
       ? `#/${shared.scenario.lab}?lesson=${lesson}`
       : `#${withDisplayOptions(link ?? `/${shared.scenario.lab}`, options)}`
   if (address !== location.hash) history.replaceState(history.state, '', toAbsoluteUrl(address.slice(1)))

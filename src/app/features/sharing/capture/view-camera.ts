@@ -1,3 +1,4 @@
+import { dropControlCharacters } from '../../../../base/text.ts'
 import { formatTimestamp } from '../../../../base/units.ts'
 import { describeChange } from '../../../../contract/display/text.ts'
 import { canvasToPng } from '../../../charts/image-export.ts'
@@ -122,7 +123,9 @@ export async function createViewCamera(sheet: Sheet): Promise<ViewCamera> {
   return { width, height, take }
 }
 
-const encode = (node: Node): string => encodeURIComponent(new XMLSerializer().serializeToString(node))
+/** A message or a label may hold characters that an image's XML cannot. */
+const encode = (node: Node): string =>
+  encodeURIComponent(dropControlCharacters(new XMLSerializer().serializeToString(node)))
 
 function paint(image: HTMLImageElement, width: number, height: number, ground: string): CanvasRenderingContext2D {
   const canvas = Object.assign(document.createElement('canvas'), { width, height })
