@@ -127,7 +127,7 @@ export function watchGoals(lab: AnyLab, run: AnyRun, goals: readonly Goal[]): ()
 }
 
 /** Returns a predicate that tests the condition at the current position. Call it at every sample. */
-function conditionChecker(lab: AnyLab, run: AnyRun, condition: Condition): () => boolean {
+export function conditionChecker(lab: AnyLab, run: AnyRun, condition: Condition): () => boolean {
   if ('at' in condition) return () => run.now >= condition.at
   if ('part' in condition) {
     const part = labOf(lab, run.params).partRegistry.names.indexOf(condition.part)

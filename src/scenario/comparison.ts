@@ -165,6 +165,10 @@ function explainPair(
       `The other run keeps ${name} until ${formatEventTime(removedAt)}, so both runs are the same so far.`,
     )
   if (other.kind === 'action') return explainAction(resolved, other, own, outcome, previous)
+  if (other.kind === 'resized')
+    return name === ''
+      ? toPlainAccount('Both runs have the same actions.')
+      : describeChange(lab, own.outcome, outcome, { name: 'your run’s action', leadsWithGain: true }, previous)
   if (other.kind === 'without' && other.part === undefined)
     return explainWithout(resolved, comparison, own, outcome, previous)
   if (other.kind === 'without') {

@@ -9,6 +9,7 @@ import type { Without } from '../contract/without.ts'
 import { withoutEpisode } from './episode-edits.ts'
 import { nameEpisode } from './episode-text.ts'
 import { type Episode, listEpisodes } from './episodes.ts'
+import { resizeAction } from './resized-run.ts'
 import { paramsAt } from './run.ts'
 import { type OtherRun, presetScenario, type Scenario, withSettings } from './scenario.ts'
 import { differingFrom } from './setting-changes.ts'
@@ -155,6 +156,7 @@ function changeSettings(lab: AnyLab, scenario: Scenario, overrides: ParamValues,
 function derive(lab: AnyLab, scenario: Scenario, other: OtherRun, time: Millis, removables: readonly Removable[]) {
   if (other.kind === 'settings') return changeSettings(lab, scenario, other.overrides, time)
   if (other.kind === 'action') return leaveOut(lab, scenario, other.episode, other.onlyEnd)
+  if (other.kind === 'resized') return resizeAction(lab, scenario, other)
   if (other.kind === 'restored') return restoreMechanism(lab, scenario, time)
   const part = removables.find(({ gain }) => gain === other.part)
   return removeMechanism(part ? focusOn(lab, part) : lab, scenario, other.from ?? 0, time)

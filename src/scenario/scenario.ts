@@ -39,6 +39,13 @@ export type OtherRun =
   | { readonly kind: 'restored' }
   /** It lacks the episode with this key or, with `onlyEnd`, just the acts that reduce or end it. */
   | { readonly kind: 'action'; readonly episode: string; readonly onlyEnd?: true | undefined }
+  /** The episode with this key has this value of an `argument` or, without one, lasts this long. */
+  | {
+      readonly kind: 'resized'
+      readonly episode: string
+      readonly argument?: string | undefined
+      readonly value: number
+    }
   /** It has these settings, or this design, from time 0. */
   | { readonly kind: 'settings'; readonly overrides: ParamValues }
 

@@ -1,5 +1,6 @@
 // Validates the `otherRun` of a link or file.
 import type { AnyLab } from '../contract/lab.ts'
+import { roundToValid } from '../contract/range.ts'
 import { quoteUntrusted } from './notice.ts'
 import type { Study } from './scenario.ts'
 import { type ErrorReporter, IGNORED, MAX_RUN_DURATION } from './valid-values.ts'
@@ -20,8 +21,10 @@ interface BadField {
   readonly isWarning?: boolean
 }
 
+const BAD_EPISODE: BadField = { name: 'episode', expected: 'an action’s key and number, such as “kill 1”' }
+
 function readAction({ episode, onlyEnd = false }: Fields): NonNullable<Study['otherRun']> | BadField {
-  if (typeof episode !== 'string') return { name: 'episode', expected: 'an action’s key and number, such as “kill 1”' }
+  if (typeof episode !== 'string') return BAD_EPISODE
   if (typeof onlyEnd !== 'boolean') return { name: 'onlyEnd', expected: 'true or false', isWarning: true }
   return { kind: 'action', episode, ...(onlyEnd && { onlyEnd }) }
 }
@@ -36,22 +39,42 @@ function readWithout({ part, from }: Fields, parts: readonly string[]): NonNulla
   return { name: 'from', expected: `a time from 0 to ${MAX_RUN_DURATION} ms`, isWarning: isTooLate }
 }
 
-function readFields(fields: Fields, parts: readonly string[]): NonNullable<Study['otherRun']> | BadField {
+function readResized(
+  { argument, episode, value }: Fields,
+  { acts }: AnyLab,
+): NonNullable<Study['otherRun']> | BadField {
+  if (typeof episode !== 'string') return BAD_EPISODE
+  if (argument === undefined) {
+    const isLength = typeof value === 'number' && value > 0 && value <= MAX_RUN_DURATION
+    return isLength ? { kind: 'resized', episode, value } : { name: 'value', expected: 'a length in ms' }
+  }
+  const declared = Object.entries(acts[episode.replace(/ \d+$/, '')]?.args ?? {})
+  const [name, param] = declared.find(([key]) => key === argument) ?? []
+  if (name === undefined || !param)
+    return { name: 'argument', expected: ['absent', ...declared.map(([key]) => quoteUntrusted(key))].join(' or ') }
+  const valid = typeof value === 'number' ? roundToValid(param, value) : undefined
+  if (valid === undefined) return { name: 'value', expected: `a valid value of ${quoteUntrusted(name)}` }
+  return { kind: 'resized', episode, argument: name, value: valid }
+}
+
+function readFields(fields: Fields, lab: AnyLab, parts: readonly string[]): NonNullable<Study['otherRun']> | BadField {
   if (fields['kind'] === 'restored') return { kind: 'restored' }
   if (fields['kind'] === 'action') return readAction(fields)
   if (fields['kind'] === 'without') return readWithout(fields, parts)
-  return { name: 'kind', expected: 'without, restored or action' }
+  if (fields['kind'] === 'resized') return readResized(fields, lab)
+  return { name: 'kind', expected: 'without, restored, action or resized' }
 }
 
 /** Returns the other run, unless one of its fields has a wrong value. Each message names its field. */
-export function checkOtherRun(raw: unknown, { play }: AnyLab, report: ErrorReporter): CheckedOtherRun {
+export function checkOtherRun(raw: unknown, lab: AnyLab, report: ErrorReporter): CheckedOtherRun {
+  const { play } = lab
   if (raw === undefined) return { warnings: [] }
   if (!play) {
     report('this lab has no other run for “otherRun” to show', IGNORED)
     return { warnings: [] }
   }
   const fields: Fields = typeof raw === 'object' ? { ...raw } : {}
-  const read = readFields(fields, Object.keys(play.without.furtherGains ?? {}))
+  const read = readFields(fields, lab, Object.keys(play.without.furtherGains ?? {}))
   if ('kind' in read) {
     const unused = Object.keys(fields).find((name) => !Object.hasOwn(read, name) && fields[name] !== false)
     const warning = `Ignored the field ${quoteUntrusted(unused)}, which an “otherRun” of the kind ${read.kind} does not have.`

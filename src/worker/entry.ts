@@ -8,7 +8,7 @@ import { loadInterpreter, loadLabCore } from '../labs/catalog.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
 import type { TraceEvidence } from '../system/import/trace-evidence.ts'
 import { loadNarrator } from './beats-loader.ts'
-import type { ClassJob, DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
+import type { BreakingPointsJob, ClassJob, DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
 
@@ -67,6 +67,7 @@ async function respond(request: Request): Promise<void> {
 async function handleJob(job: Job): Promise<void> {
   try {
     if (job.kind === 'class') await (await import('./class-job.ts').catch(failToLoad)).executeClassJob(job, post)
+    else if (job.kind === 'breaking-points') await runBreakingPointsJob(job)
     else await (isDrillJob(job) ? runDrillJob(job) : runLabJob(job))
     post({ finished: true })
   } catch (error) {
@@ -76,7 +77,16 @@ async function handleJob(job: Job): Promise<void> {
 
 const isDrillJob = (job: Job): job is DrillJob => 'exercise' in job || job.kind === 'drill'
 
-async function runLabJob(job: Exclude<Job, DrillJob | ClassJob>): Promise<void> {
+async function runBreakingPointsJob(job: BreakingPointsJob): Promise<void> {
+  const code = import('./breaking-points-job.ts').catch(failToLoad)
+  const [{ executeBreakingPointsJob }] = await Promise.all([code, fetchLab(job.lab)])
+  await fetchRunners(job)
+  const lab = labs.find(({ id }) => id === job.lab)
+  if (!lab) throw new Error(`Unknown lab ${job.lab}`)
+  await executeBreakingPointsJob(lab, job, post)
+}
+
+async function runLabJob(job: Exclude<Job, DrillJob | ClassJob | BreakingPointsJob>): Promise<void> {
   const code = Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(failToLoad)
   const [[{ executeCheck, executeJob, executeWithout }, { loadAllTasks }]] = await Promise.all([
     code,

@@ -16,7 +16,7 @@ import { measureRun } from '../experiment/sweep.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
 import { loadComparison } from '../labs/comparison-catalog.ts'
 import { loadCourseTasks } from '../labs/task-catalog.ts'
-import type { ClassJob, DrillJob, Job, JobProgress } from './protocol.ts'
+import type { BreakingPointsJob, ClassJob, DrillJob, Job, JobProgress } from './protocol.ts'
 
 /** Number of search runs between progress updates. */
 const PROGRESS_INTERVAL = 10
@@ -59,7 +59,7 @@ export async function executeWithout(
 /** Executes a job and yields progress with partial results. The last three arguments are those of its lab, if it names one. */
 export function* executeJob(
   labs: readonly AnyLab[],
-  job: Exclude<Job, DrillJob | ClassJob | CheckJob | WithoutJob>,
+  job: Exclude<Job, DrillJob | ClassJob | CheckJob | WithoutJob | BreakingPointsJob>,
   tasks: readonly CourseTask[] = [],
   theories: readonly Theory[] = [],
   searches: readonly AnyViolationSearch[] = [],

@@ -26,6 +26,7 @@ import type { ComparedIncident, ComparisonBeat } from '../explain/comparison-bea
 import type { Recipe, RecipeQuestion } from '../explain/recipe/types.ts'
 import type { Incident, WhyExplanation } from '../explain/types.ts'
 import type { Tone } from '../machine/part.ts'
+import type { BreakingPointResult } from '../scenario/breaking-points/result.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
 import type { Position } from '../sim/model.ts'
@@ -341,6 +342,7 @@ export interface Frame {
 export type Job =
   | DrillJob
   | ClassJob
+  | BreakingPointsJob
   /** Judges an answer to a task or challenge. */
   | { readonly kind: 'check'; readonly lab: string; readonly task: string; readonly answer: ParamValues }
   /** Tests the guesses about an informal diagram. */
@@ -377,6 +379,14 @@ export type Job =
       readonly seed: number
       readonly runs: number
     }
+
+/** Searches the breaking points of the settings that a run has at `time`. Each update has all results so far. */
+export interface BreakingPointsJob {
+  readonly kind: 'breaking-points'
+  readonly lab: string
+  readonly scenario: Scenario
+  readonly time: Millis
+}
 
 /** Generates a drill, or judges a part of its answer. */
 export type DrillJob = { readonly lab: string } & (
@@ -431,6 +441,7 @@ export type JobResult =
   | { readonly kind: 'sweep'; readonly newest: SweepRunResult }
   | ({ readonly kind: 'differences'; readonly pair: RunPair } & RunDifferences)
   | { readonly kind: 'proof'; readonly proof: WarningDemonstration; readonly own: boolean }
+  | { readonly kind: 'breaking-points'; readonly results: readonly BreakingPointResult[] }
   | ({ readonly kind: 'search' } & SearchProgress)
 
 /** A job's completed and total steps, with its partial result. */

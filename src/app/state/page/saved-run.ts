@@ -44,6 +44,7 @@ const replacedSettings = v.optional(
 const comparisonSchema = v.union([
   v.object({ kind: v.picklist(['none', 'without', 'restored']), part: text, from: time }),
   v.object({ kind: v.literal('action'), episode: v.string(), onlyEnd: v.optional(v.literal(true)) }),
+  v.object({ kind: v.literal('resized'), episode: v.string(), argument: text, value: v.number() }),
   v.object({ kind: v.literal('settings'), overrides: values, editing, ...tuning, ...wayBack }),
   // Releases up to 0.12.0 stored a comparison of settings that had a trade-off in this form.
   v.object({

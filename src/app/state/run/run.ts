@@ -167,7 +167,7 @@ const withSupportedGoals = (lab: AnyLab, study: Session['study']): Session['stud
  * system, run B keeps the settings that still exist, unless it has its own text.
  */
 function carryComparison(lab: AnyLab, { comparison, lab: before }: Session): Comparison {
-  if (lab.id !== before?.id || comparison.kind === 'action') return NO_COMPARISON
+  if (lab.id !== before?.id || 'episode' in comparison) return NO_COMPARISON
   if (comparison.kind !== 'settings') return comparison
   if (!isSystem(lab) || lab === before) return { ...comparison, base: undefined, ownRun: undefined }
   const kept = Object.entries(comparison.overrides).filter(([name]) => Object.hasOwn(lab.params, name))

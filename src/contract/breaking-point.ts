@@ -1,0 +1,80 @@
+import type { Millis } from '../base/units.ts'
+import type { ParamValues } from './param.ts'
+import type { Condition, PlannedAct } from './preset.ts'
+
+/** What a search varies: a setting from time 0, an argument of an act, or how long the fault that an act begins lasts. */
+export type Quantity<Key extends string = string> =
+  | { readonly kind: 'setting'; readonly key: Key }
+  | { readonly kind: 'argument'; readonly act: string; readonly key: string }
+  | { readonly kind: 'length'; readonly act: string }
+
+/** One run that tests one value. Only the quantity, `until` and the conditions may depend on that value. */
+export type Trial<V extends ParamValues = ParamValues> = {
+  /** Settings that the test needs, besides the quantity. */
+  readonly set?: Partial<V>
+  readonly acts?: readonly PlannedAct[]
+  /** Derive it from the settings' timers, so that a window of 15 minutes gets as fair a trial as one of 5 seconds. */
+  readonly until: Millis
+  /** Replaces `{period}` in the text of a failure that is only true of some time, such as one by chance. */
+  readonly period?: Millis
+} & (
+  | {
+      /** The value breaks if this happens by `until`, and otherwise holds. */
+      readonly failure: Condition
+      /** A lesser harm. If only this happens, the value neither holds nor breaks. */
+      readonly harm?: Condition
+    }
+  | {
+      /** The value holds if this happens by `until`, and otherwise breaks. */
+      readonly success: Condition
+    }
+)
+
+/** One quantity of the load or of a fault, and the failure that too much or too little of it causes. */
+export interface BreakingPoint<V extends ParamValues = ParamValues> {
+  readonly key: string
+  /** The result's title: "How slow may a start be?" */
+  readonly question: string
+  /** The quantity as it reads before "up to 20 s holds" or "down to 2/s holds": "A start of". */
+  readonly subject: string
+  /** The failure as it reads after "From 30 s,": "pods restart forever". */
+  readonly failure: string
+  readonly quantity: Quantity<keyof V & string>
+  /** Set if the same value fails in some runs and not in others. The search then takes coarser steps and more trials. */
+  readonly isByChance?: true
+  /** The settings that may decide the result. It names those that do so in a test. */
+  readonly settings: readonly (keyof V & string)[]
+  /** The values that a configuration does not state, on which the result may depend. They are tested in the same way. */
+  readonly circumstances?: readonly (keyof V & string)[]
+  /** Says in a sentence why the question does not apply to these settings. */
+  whyNot?(params: V): string | undefined
+  /** The values to search. Where less is worse, `harshest` is the smaller. */
+  range(params: V): readonly [mildest: number, harshest: number]
+  /** `phase` is between 0 and 1. Shift the acts by that share of the mechanism's period, which a seed leaves fixed. */
+  trial(params: V, value: number, phase: number): Trial<V>
+}
+
+/** What a lab's `breaking-points.ts` declares. */
+export interface LabBreakingPoints<V extends ParamValues = ParamValues> {
+  /** Ends the faults and the load patterns that the user's run may have, so that each trial meets only its own. */
+  readonly calm: Partial<V>
+  /** The most often reported first. */
+  readonly points: readonly BreakingPoint<V>[]
+  /** Returns values for what a configuration does not state, such as the load, with which these settings run healthy. */
+  assume(params: V): Partial<V>
+}
+
+/** A fault that begins with one act and is ended by another. */
+export const faultLasting = (length: Millis, at: Millis, begin: string, end: string): readonly PlannedAct[] => [
+  { at, do: begin },
+  { at: at + length, do: end },
+]
+
+/** Returns a whole time at which a trial's fault begins: `phase` of the way through the `period` that follows `start`. */
+export const atPhase = (start: Millis, period: Millis, phase: number): Millis => Math.round(start + period * phase)
+
+/** Rounds an assumed value down to one significant digit, so that it reads as the estimate that it is: 47 becomes 40. */
+export function roundDown(value: number): number {
+  const [digits = '0', exponent = '0'] = value.toExponential(9).split('e')
+  return Number(`${Math.trunc(Number(digits))}e${exponent}`)
+}

@@ -1,0 +1,55 @@
+// What a search needs to know about each kind of quantity.
+import type { Millis, Unit } from '../../base/units.ts'
+import type { Quantity } from '../../contract/breaking-point.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { NumberParam } from '../../contract/param.ts'
+import { roundToValid } from '../../contract/range.ts'
+import { listEpisodes } from '../../scenario/episodes.ts'
+import { paramsAt } from '../../scenario/run.ts'
+import type { OtherRun, Scenario } from '../../scenario/scenario.ts'
+
+function findDeclaration(lab: AnyLab, quantity: Quantity): NumberParam | undefined {
+  if (quantity.kind === 'length') return undefined
+  const param = quantity.kind === 'setting' ? lab.params[quantity.key] : lab.acts[quantity.act]?.args?.[quantity.key]
+  if (param?.kind !== 'number') throw new Error(`${lab.id} has no number named ${quantity.key}`)
+  return param
+}
+
+export const unitOf = (lab: AnyLab, quantity: Quantity): Unit => findDeclaration(lab, quantity)?.unit ?? 'ms'
+
+/** Whether a link can carry this value. */
+export function isValidValue(lab: AnyLab, quantity: Quantity, value: number): boolean {
+  const param = findDeclaration(lab, quantity)
+  return param ? roundToValid(param, value) === value : Number.isInteger(value)
+}
+
+/** Lists the values that the quantity has had in a run up to `time`. A fault that is in force has lasted until then. */
+export function listPresentValues(
+  lab: AnyLab,
+  quantity: Quantity,
+  scenario: Scenario,
+  time: Millis,
+): readonly number[] {
+  if (quantity.kind === 'setting') return [Number(paramsAt(lab, scenario, time)[quantity.key])]
+  if (quantity.kind === 'length')
+    return listEpisodes(lab, scenario)
+      .filter(({ control, start }) => control === quantity.act && start <= time)
+      .map(({ end = time, start }) => end - start)
+  const usual = findDeclaration(lab, quantity)?.default ?? 0
+  return scenario.acts
+    .filter((act) => act.do === quantity.act && act.at <= time)
+    .map((act) => act.with?.[quantity.key] ?? usual)
+}
+
+/** Returns the run that differs from a trial's only in having this value. */
+export function toOtherRun(lab: AnyLab, quantity: Quantity, trial: Scenario, value: number): OtherRun {
+  if (quantity.kind === 'setting') return { kind: 'settings', overrides: { [quantity.key]: value } }
+  const episode = listEpisodes(lab, trial).find(({ control }) => control === quantity.act)
+  if (!episode) throw new Error(`A trial of ${lab.id} lacks the act ${quantity.act}`)
+  return {
+    kind: 'resized',
+    episode: episode.key,
+    value,
+    ...(quantity.kind === 'argument' && { argument: quantity.key }),
+  }
+}

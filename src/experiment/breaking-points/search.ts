@@ -1,0 +1,189 @@
+// The one search for every lab's breaking points.
+import { formatDuration, type Millis } from '../../base/units.ts'
+import type { BreakingPoint, LabBreakingPoints } from '../../contract/breaking-point.ts'
+import { needsOf } from '../../contract/derive.ts'
+import { designOf } from '../../contract/design/design-slot.ts'
+import { fillTemplate } from '../../contract/display/text.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import {
+  type BreakingPointResult,
+  type FailingValue,
+  isLessWorse,
+  sortBreakingPoints,
+  type TestedValue,
+} from '../../scenario/breaking-points/result.ts'
+import { paramsAt } from '../../scenario/run.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { MAX_RUN_DURATION } from '../../scenario/valid-values.ts'
+import { findBoundary, type Outcome, type Work } from './boundary.ts'
+import { findDeciding, type Known, type Replay } from './deciding.ts'
+import { isValidValue, listPresentValues, toOtherRun, unitOf } from './quantity.ts'
+import { type Allowance, type PlayedTrial, planTrial, playTrial, UnfinishedTrialError, withValues } from './trial.ts'
+import { listRoundValues } from './values.ts'
+
+/** How many trials must agree on a value. */
+const TRIALS = 16
+const TRIALS_BY_CHANCE = 32
+/** The events and samples that one breaking point may take, which is about 20 s of work. */
+const MAX_STEPS = 40_000_000
+
+/** The results so far, in the order in which to show them. `done` of `total` breaking points have one. */
+export interface BreakingPointProgress {
+  readonly done: number
+  readonly total: number
+  readonly results: readonly BreakingPointResult[]
+}
+
+/** One breaking point with the settings for which it is searched. */
+interface Subject {
+  readonly lab: AnyLab
+  readonly point: BreakingPoint
+  readonly params: ParamValues
+}
+
+type Values = Pick<BreakingPointResult, 'holds' | 'breaks' | 'breaksSometimes'>
+
+function* findValues({ lab, params, point }: Subject, values: readonly number[], allowance: Allowance): Work<Values> {
+  const played = new Map<string, PlayedTrial & TestedValue>()
+  function* play(index: number, trial: number): Work<PlayedTrial & TestedValue> {
+    const known = played.get(`${index} ${trial}`)
+    if (known) return known
+    const value = values[index] ?? NaN
+    const planned = planTrial(lab, point, params, value, trial)
+    const result = { ...(yield* playTrial(lab, planned, allowance)), value, scenario: planned.scenario }
+    played.set(`${index} ${trial}`, result)
+    return result
+  }
+  function* judge(index: number, trial: number): Work<Outcome> {
+    return (yield* play(index, trial)).outcome
+  }
+  const { breaks, holds, sometimes } = yield* findBoundary(
+    judge,
+    values.length,
+    point.isByChance ? TRIALS_BY_CHANCE : TRIALS,
+  )
+  // Both values are shown in the same trial, so that their runs differ in nothing else.
+  function* show(index: number | undefined): Work<TestedValue | null> {
+    if (index === undefined) return null
+    const { scenario, time, value } = yield* play(index, sometimes?.trial ?? 0)
+    return { value, scenario, time }
+  }
+  const held = yield* show(holds)
+  const beside = (failing: TestedValue | null): FailingValue | null =>
+    failing && held ? { ...failing, other: toOtherRun(lab, point.quantity, failing.scenario, held.value) } : failing
+  return { holds: held, breaks: beside(yield* show(breaks)), breaksSometimes: beside(yield* show(sometimes?.value)) }
+}
+
+function* findCauses({ lab, params, point }: Subject, { breaks, holds }: Values, allowance: Allowance) {
+  const known: readonly Known[] = [
+    ...(holds ? [{ value: holds.value, outcome: 'held' } as const] : []),
+    ...(breaks ? [{ value: breaks.value, outcome: 'broke' } as const] : []),
+  ]
+  const replay: Replay = function* (changed, value, trial) {
+    if (point.whyNot?.(changed) !== undefined) return 'unclear'
+    return (yield* playTrial(lab, planTrial(lab, point, changed, value, trial), allowance)).outcome
+  }
+  return {
+    decidedBy: yield* findDeciding(lab, params, point.settings, known, replay),
+    dependsOn: yield* findDeciding(lab, params, point.circumstances ?? [], known, replay),
+  }
+}
+
+/** Lists the values to search. One whose trial would outlast a run cannot be shown. */
+function listValues({ lab, params, point }: Subject): readonly number[] {
+  return listRoundValues(point.range(params), unitOf(lab, point.quantity), point.isByChance).filter(
+    (value) => isValidValue(lab, point.quantity, value) && point.trial(params, value, 1).until <= MAX_RUN_DURATION,
+  )
+}
+
+/** "the breaker opens within {period}" becomes "the breaker opens within 10 min". */
+function describeFailure({ params, point }: Subject, value: number): string {
+  return fillTemplate(point.failure, { period: formatDuration(point.trial(params, value, 0).period ?? NaN) })
+}
+
+function* searchPoint(subject: Subject, maxSteps: number): Work<BreakingPointResult> {
+  const { lab, params, point } = subject
+  const [mildest, harshest] = point.range(params)
+  const unanswered = {
+    key: point.key,
+    question: point.question,
+    subject: point.subject,
+    failure: describeFailure(subject, harshest),
+    quantity: point.quantity,
+    unit: unitOf(lab, point.quantity),
+    range: [mildest, harshest],
+    holds: null,
+    breaks: null,
+    breaksSometimes: null,
+    decidedBy: {},
+    dependsOn: {},
+  } as const
+  const reason = point.whyNot?.(params)
+  if (reason !== undefined) return { ...unanswered, status: 'inapplicable', reason }
+  try {
+    const values = listValues(subject)
+    if (values.length < 2) throw new UnfinishedTrialError('These settings are beyond what a trial can test.')
+    const allowance = { steps: maxSteps }
+    const found = yield* findValues(subject, values, allowance)
+    return {
+      ...unanswered,
+      ...found,
+      ...(yield* findCauses(subject, found, allowance)),
+      status: 'searched',
+      failure: describeFailure(subject, (found.breaks ?? found.breaksSometimes)?.value ?? harshest),
+      range: [values[0] ?? mildest, values.at(-1) ?? harshest],
+    }
+  } catch (error) {
+    if (!(error instanceof UnfinishedTrialError)) throw error
+    return { ...unanswered, status: 'unfinished', reason: error.message }
+  }
+}
+
+/** Notes the harshest of a run's values that is beyond the limit. One that is milder than any searched is not. */
+function withExcess(result: BreakingPointResult, present: readonly number[]): BreakingPointResult {
+  const { breaks, breaksSometimes, holds, range } = result
+  if (!breaks && !breaksSometimes) return result
+  const sign = isLessWorse(result) ? -1 : 1
+  const isBeyond = (value: number): boolean =>
+    value > 0 && (holds ? sign * value > sign * holds.value : sign * value >= sign * range[0])
+  const [exceededBy] = present.filter(isBeyond).toSorted((a, b) => sign * (b - a))
+  return exceededBy === undefined ? result : { ...result, exceededBy }
+}
+
+/** Returns the settings that trials start from: those of a run at `time`, without its faults. */
+export function toTrialSettings(
+  lab: AnyLab,
+  { calm }: LabBreakingPoints,
+  scenario: Scenario,
+  time: Millis,
+): ParamValues {
+  const params = paramsAt(lab, scenario, time)
+  const design = designOf(params)
+  return { ...withValues(params, calm), ...(design !== '' && needsOf(lab, design)) }
+}
+
+/**
+ * Searches a lab's breaking points for the settings that a run has at `time`. It yields after each result, and every few
+ * milliseconds in between. The results depend neither on the run's seed nor on the machine.
+ */
+export function* searchBreakingPoints(
+  lab: AnyLab,
+  declared: LabBreakingPoints,
+  scenario: Scenario,
+  time: Millis = Infinity,
+  maxSteps = MAX_STEPS,
+): Generator<BreakingPointProgress, readonly BreakingPointResult[]> {
+  const params = toTrialSettings(lab, declared, scenario, time)
+  const total = declared.points.length
+  const found: BreakingPointResult[] = []
+  const report = (): BreakingPointProgress => ({ done: found.length, total, results: sortBreakingPoints(found) })
+  for (const point of declared.points) {
+    const work = searchPoint({ lab, point, params }, maxSteps)
+    let step = work.next()
+    for (; !step.done; step = work.next()) yield report()
+    found.push(withExcess(step.value, listPresentValues(lab, point.quantity, scenario, time)))
+    yield report()
+  }
+  return report().results
+}

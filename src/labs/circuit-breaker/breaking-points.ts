@@ -1,0 +1,60 @@
+import type { Millis } from '../../base/units.ts'
+import { atPhase, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import { breakerConfigOf } from './model/config.ts'
+import type { BreakerParams } from './params/index.ts'
+
+const MINUTE = 60_000
+
+const tripSettings = ['failuresToOpen', 'failureRateToOpen', 'minimumCalls', 'windowCalls', 'windowTime'] as const
+
+function windowTimeOf(values: BreakerParams): Millis {
+  const { usesWindow, window, windowTime } = breakerConfigOf(values)
+  return usesWindow && window === 'time' ? windowTime : 0
+}
+
+/** How long a trial waits for the breaker to open: a round time in which its window has been replaced twice. */
+const periodOf = (values: BreakerParams, least: Millis): Millis =>
+  Math.max(least, Math.ceil((2 * (windowTimeOf(values) + values.callTimeout)) / MINUTE) * MINUTE)
+
+/** The time beyond which a call counts as a failure or as slow. */
+const slowLimitOf = (values: BreakerParams): Millis =>
+  Math.min(values.callTimeout, breakerConfigOf(values).slow ? values.slowAfter : Infinity)
+
+export const breakingPoints: LabBreakingPoints<BreakerParams> = {
+  calm: { backend: 'up', connectionErrors: 0, lostAnswers: 0, serverErrors: 0, clientErrors: 0, loadShape: 'steady' },
+  assume: (values) => ({
+    arrivalRate: 5,
+    serviceTime: Math.min(400, roundDown(slowLimitOf(values) / 3)),
+  }),
+  points: [
+    {
+      key: 'lowTraffic',
+      question: 'How low may the traffic be?',
+      subject: 'Traffic',
+      failure: 'the breaker does not open in an outage of {period}',
+      quantity: { kind: 'setting', key: 'arrivalRate' },
+      settings: tripSettings,
+      range: (values) => [Math.max(20, (4000 * values.minimumCalls) / (windowTimeOf(values) || MINUTE)), 0.001],
+      trial(values, _, phase) {
+        const at = atPhase(Math.min(windowTimeOf(values), MINUTE) + 2000, 10_000, phase)
+        const period = periodOf(values, 5 * MINUTE)
+        return { acts: [{ at, do: 'kill' }], until: at + period, period, success: { probe: 'opens', atLeast: 1 } }
+      },
+    },
+    {
+      key: 'scatteredErrors',
+      question: 'How many scattered errors may there be?',
+      subject: 'An error rate of',
+      failure: 'the breaker opens on a working backend within {period}',
+      quantity: { kind: 'setting', key: 'connectionErrors' },
+      isByChance: true,
+      settings: tripSettings,
+      circumstances: ['arrivalRate'],
+      range: () => [0.0001, 1],
+      trial(values) {
+        const period = periodOf(values, 10 * MINUTE)
+        return { until: period, period, failure: { probe: 'opens', atLeast: 1 } }
+      },
+    },
+  ],
+}

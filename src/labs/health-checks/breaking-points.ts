@@ -1,0 +1,113 @@
+import type { Millis } from '../../base/units.ts'
+import { atPhase, faultLasting, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import type { HealthParams } from './params/index.ts'
+
+const SECOND = 1000
+const MINUTE = 60_000
+/** The trials' faults begin after this much of a healthy run. */
+const LEAD: Millis = 2000
+/** A pod that was killed this often while starting has had every chance that the timing of its probes gives. */
+const KILLS_OF_A_LOOP = 3
+
+const hasLiveness = ({ liveReads }: HealthParams): boolean => liveReads !== 'none'
+
+/** The longest time from a pod's start, or from a fault, until its probes have failed often enough to kill it. */
+const timeToKill = (values: HealthParams): Millis =>
+  (values.startupProbe
+    ? values.startupDelay + values.startupFall * Math.max(values.startupPeriod, values.startupTimeout)
+    : 0) + (hasLiveness(values) ? values.liveDelay + timeToFailLiveness(values) : 0)
+
+const timeToFailLiveness = ({ liveFall, livePeriod, liveTimeout }: HealthParams): Millis =>
+  (liveFall + 1) * Math.max(livePeriod, liveTimeout)
+
+const routingPeriod = (values: HealthParams): Millis =>
+  values.rotationBy === 'active' ? values.lbInterval : values.readyPeriod
+
+/** The longest time from a dependency's failure until a pod has left the rotation. */
+const timeToRemove = (values: HealthParams): Millis =>
+  timeToFailCheck(values) +
+  (values.rotationBy === 'active'
+    ? (values.lbFall + 1) * (values.lbInterval + values.lbTimeout)
+    : (values.readyFall + 1) * Math.max(values.readyPeriod, values.readyTimeout))
+
+const timeToFailCheck = ({ checkFall, checkMode, dbInterval }: HealthParams): Millis =>
+  checkMode === 'background' ? (checkFall + 1) * dbInterval : 0
+
+/** The longest start that no probe's timing can cut short. */
+function safeStart(values: HealthParams): Millis {
+  if (values.startupProbe) return values.startupDelay + (values.startupFall - 1) * values.startupPeriod
+  return hasLiveness(values) ? values.liveDelay + (values.liveFall - 1) * values.livePeriod : Infinity
+}
+
+export const breakingPoints: LabBreakingPoints<HealthParams> = {
+  calm: { hungShare: 0, db: 'up', api: 'up', cache: 'up', queue: 'up', probeLoss: 0, checkErrors: 0 },
+  assume: (values) => ({
+    arrivalRate: 4,
+    startTime: Math.min(3000, roundDown(safeStart(values) / 2)),
+  }),
+  points: [
+    {
+      key: 'slowStart',
+      question: 'How slow may a start be?',
+      subject: 'A start of',
+      failure: 'the pod restarts forever',
+      quantity: { kind: 'setting', key: 'startTime' },
+      settings: ['liveDelay', 'livePeriod', 'liveFall', 'startupDelay', 'startupPeriod', 'startupFall'],
+      circumstances: ['starting'],
+      whyNot: (values) =>
+        hasLiveness(values) || values.startupProbe
+          ? undefined
+          : 'No liveness or startup probe can kill a starting pod.',
+      range: (values) => [SECOND / 10, Math.max(10 * MINUTE, 2 * timeToKill(values))],
+      trial(values, startTime, phase) {
+        const at = atPhase(LEAD, values.startupProbe ? values.startupPeriod : values.livePeriod, phase)
+        const life = Math.min(startTime + timeToFailLiveness(values), timeToKill(values)) + values.grace
+        const backoff = Math.min(values.backOffLongest, 2 ** KILLS_OF_A_LOOP * values.backOffFirst)
+        return {
+          acts: [{ at, do: 'kill', with: { replica: 0 } }],
+          until: at + KILLS_OF_A_LOOP * (life + backoff),
+          harm: { probe: 'falseRestarts', atLeast: 1 },
+          failure: { probe: 'falseRestarts', atLeast: KILLS_OF_A_LOOP },
+        }
+      },
+    },
+    {
+      key: 'outageEmptiesRotation',
+      question: 'How long may the database be down before no pod gets traffic?',
+      subject: 'An outage of',
+      failure: 'every pod leaves the rotation',
+      quantity: { kind: 'length', act: 'dbDown' },
+      settings: ['readyPeriod', 'readyFall', 'lbInterval', 'lbFall', 'dbInterval', 'checkFall'],
+      circumstances: ['readyReads'],
+      range: (values) => [SECOND / 10, Math.max(10 * MINUTE, 2 * timeToRemove(values))],
+      trial(values, length, phase) {
+        const at = atPhase(LEAD, routingPeriod(values), phase)
+        return {
+          acts: faultLasting(length, at, 'dbDown', 'heal'),
+          until: at + length + timeToRemove(values),
+          harm: { probe: 'removals', atLeast: 1 },
+          failure: { probe: 'available', atMost: 0 },
+        }
+      },
+    },
+    {
+      key: 'outageRestarts',
+      question: 'How long may the database be down before pods restart?',
+      subject: 'An outage of',
+      failure: 'the liveness probe restarts healthy pods',
+      quantity: { kind: 'length', act: 'dbDown' },
+      settings: ['livePeriod', 'liveFall'],
+      circumstances: ['liveReads'],
+      whyNot: (values) => (hasLiveness(values) ? undefined : 'There is no liveness probe to restart a pod.'),
+      range: (values) => [SECOND / 10, Math.max(5 * MINUTE, 2 * timeToFailLiveness(values))],
+      trial(values, length, phase) {
+        const at = atPhase(LEAD, values.livePeriod, phase)
+        return {
+          acts: faultLasting(length, at, 'dbDown', 'heal'),
+          until: at + length + timeToFailCheck(values) + timeToFailLiveness(values),
+          failure: { probe: 'falseRestarts', atLeast: 1 },
+        }
+      },
+    },
+  ],
+}

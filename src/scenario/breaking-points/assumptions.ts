@@ -1,0 +1,30 @@
+import type { LabBreakingPoints } from '../../contract/breaking-point.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { clampToValid } from '../../contract/range.ts'
+
+/** One assumed value can follow from another, as the load does from the service time. */
+const PASSES = 2
+
+/**
+ * Returns values for what neither an imported file nor the user gave, such as the load, so that the run starts healthy
+ * if it can. `params` already has the imported settings, and `given` lists those that must stay. The page and
+ * `--breaking-points` both apply the result from time 0.
+ */
+export function assumeMissingValues(
+  lab: AnyLab,
+  declared: LabBreakingPoints,
+  params: ParamValues,
+  given: readonly string[],
+): ParamValues {
+  let assumed: ParamValues = {}
+  for (let pass = 0; pass < PASSES; pass += 1) {
+    const entries = Object.entries(declared.assume({ ...params, ...assumed })).flatMap(([key, value]) => {
+      const param = lab.params[key]
+      if (!param || value === undefined || given.includes(key) || param.shownWhen?.(params) === false) return []
+      return [[key, param.kind === 'number' ? clampToValid(param, Number(value)) : value] as const]
+    })
+    assumed = Object.fromEntries(entries)
+  }
+  return assumed
+}

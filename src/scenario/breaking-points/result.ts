@@ -1,0 +1,73 @@
+import type { Millis, Unit } from '../../base/units.ts'
+import type { Quantity } from '../../contract/breaking-point.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import type { OtherRun, Scenario, SharedScenario } from '../scenario.ts'
+import { LAST_EVENT } from '../valid-values.ts'
+
+/** A value of the quantity, with one of the trials that tested it. */
+export interface TestedValue {
+  /** In the quantity's unit. */
+  readonly value: number
+  readonly scenario: Scenario
+  /** When the trial was decided: the failure happened, or the value had held. */
+  readonly time: Millis
+}
+
+/** A value that fails, with the comparison that shows it. */
+export interface FailingValue extends TestedValue {
+  /** The same trial at the value that holds, which is the scenario of `holds`. Absent if no value holds. */
+  readonly other?: OtherRun
+}
+
+/** What the search found for one of a lab's breaking points, as plain data. `describeBreakingPoint` words it. */
+export interface BreakingPointResult {
+  readonly key: string
+  readonly question: string
+  readonly subject: string
+  readonly failure: string
+  readonly quantity: Quantity
+  readonly unit: Unit
+  /**
+   * `searched`: the values below are known. `inapplicable`: the question does not suit the settings. `unfinished`: a
+   * trial could not be played to its end. The last two have a `reason`, and no values.
+   */
+  readonly status: 'searched' | 'inapplicable' | 'unfinished'
+  readonly reason?: string
+  /** The values that were searched. Where less is worse, the first is the larger. */
+  readonly range: readonly [mildest: number, harshest: number]
+  /** The harshest value up to which every trial held. Null if the mildest did not. */
+  readonly holds: TestedValue | null
+  /** The first value beyond that at which every trial broke. Null if there is none. */
+  readonly breaks: FailingValue | null
+  /** Only without `breaks`: the first value at which some trials did not hold. */
+  readonly breaksSometimes: FailingValue | null
+  /** The settings that changed the result in a test, with their present values. */
+  readonly decidedBy: ParamValues
+  /** The same for the values that a configuration does not state, such as the load. */
+  readonly dependsOn: ParamValues
+  /** The quantity's value in the user's run, if that is beyond `holds`. */
+  readonly exceededBy?: number
+}
+
+export const isLessWorse = ({ range: [mildest, harshest] }: Pick<BreakingPointResult, 'range'>): boolean =>
+  harshest < mildest
+
+/** Returns the value that Show it break opens, if any trial failed. */
+export const findFailingValue = ({ breaks, breaksSometimes }: BreakingPointResult): FailingValue | null =>
+  breaks ?? breaksSometimes
+
+function rank(result: BreakingPointResult): number {
+  if (result.status !== 'searched') return 3
+  if (result.exceededBy !== undefined) return 0
+  return findFailingValue(result) ? 1 : 2
+}
+
+/** Puts first the limits that the user's run exceeds, then the other limits, and last the questions without a result. */
+export const sortBreakingPoints = (results: readonly BreakingPointResult[]): readonly BreakingPointResult[] =>
+  results.toSorted((a, b) => rank(a) - rank(b))
+
+/** Returns a trial as a link holds it: at the time of its result and, if it fails, beside the run that holds. */
+export function shareTestedValue({ other, scenario, time }: FailingValue): SharedScenario {
+  const comparison = other?.kind === 'settings' ? { versus: other.overrides } : other && { otherRun: other }
+  return { scenario, position: { time, event: LAST_EVENT }, breakpoints: [], ...comparison }
+}

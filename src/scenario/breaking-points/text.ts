@@ -1,0 +1,88 @@
+// The sentences of a breaking point, which the page and the CLI share.
+import { capitalize, formatSetting, pluralize } from '../../base/units.ts'
+import { formatList } from '../../base/word-list.ts'
+import { formatParamValue } from '../../contract/display/text.ts'
+import { inSentence } from '../../contract/display/tuning-text.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { type BreakingPointResult, isLessWorse } from './result.ts'
+
+/** A result in words. A part that does not apply is empty. */
+export interface BreakingPointText {
+  /** "How slow may a start be?" */
+  readonly title: string
+  /** "A start of up to 20 s holds. From 30 s, pods restart forever." Without a result, it gives the reason. */
+  readonly verdict: string
+  /** For the ends of a scale: "Holds up to 20 s" and "Breaks from 30 s". */
+  readonly holdsLabel: string
+  readonly breaksLabel: string
+  /** "Your run is beyond this limit, at 45 s." */
+  readonly exceeded: string
+  /** "Liveness period and liveness failure threshold decide it." */
+  readonly decidedBy: string
+  /** "This is at the assumed arrival rate of 5/s." */
+  readonly dependsOn: string
+}
+
+const formatValue = ({ unit }: BreakingPointResult, value: number): string => formatSetting(value, unit)
+
+/** "up to 20 s", or "down to 2/s" where less is worse. */
+const formatReach = (result: BreakingPointResult, value: number): string =>
+  `${isLessWorse(result) ? 'down' : 'up'} to ${formatValue(result, value)}`
+
+/** "from 30 s", or "at 1/s or less" where less is worse. */
+const formatOnset = (result: BreakingPointResult, value: number): string =>
+  isLessWorse(result) ? `at ${formatValue(result, value)} or less` : `from ${formatValue(result, value)}`
+
+function describeVerdict(result: BreakingPointResult): string {
+  const { breaks, breaksSometimes, failure, holds, reason, subject } = result
+  if (reason !== undefined) return reason
+  const held = holds ? `${subject} ${formatReach(result, holds.value)} holds` : 'No tested value always holds'
+  if (breaks) return `${held}. ${capitalize(formatOnset(result, breaks.value))}, ${failure}.`
+  if (!breaksSometimes) return `${held}, and the search went no further.`
+  return `${held}. ${capitalize(formatOnset(result, breaksSometimes.value))}, ${failure} in some trials.`
+}
+
+const labelOf = (lab: AnyLab, key: string): string => inSentence(lab.params[key]?.label ?? key)
+
+/** "arrival rate of 5/s", or for a choice "liveness scope “Process”". */
+function nameValues(lab: AnyLab, values: ParamValues, article: (key: string) => string): readonly string[] {
+  return Object.entries(values).flatMap(([key, value]) => {
+    const param = lab.params[key]
+    if (!param) return []
+    const text = formatParamValue(param, value)
+    return `${article(key)}${labelOf(lab, key)} ${param.kind === 'number' ? `of ${text}` : `“${text}”`}`
+  })
+}
+
+function describeDeciding(lab: AnyLab, { decidedBy }: BreakingPointResult): string {
+  const labels = Object.keys(decidedBy).map((key) => labelOf(lab, key))
+  if (labels.length === 0) return ''
+  return `${capitalize(formatList(labels))} ${pluralize(labels.length, 'decides', 'decide')} it.`
+}
+
+/** Words a result. `assumed` lists the settings whose values neither a file nor the user gave. */
+export function describeBreakingPoint(
+  lab: AnyLab,
+  result: BreakingPointResult,
+  assumed: readonly string[] = [],
+): BreakingPointText {
+  const { breaks, breaksSometimes, dependsOn, exceededBy, holds, question } = result
+  const failing = breaks ?? breaksSometimes
+  const circumstances = nameValues(lab, dependsOn, (key) => (assumed.includes(key) ? 'the assumed ' : 'the '))
+  return {
+    title: question,
+    verdict: describeVerdict(result),
+    holdsLabel: holds ? `Holds ${formatReach(result, holds.value)}` : '',
+    breaksLabel: failing ? `${breaks ? 'Breaks' : 'Can break'} ${formatOnset(result, failing.value)}` : '',
+    exceeded: exceededBy === undefined ? '' : `Your run is beyond this limit, at ${formatValue(result, exceededBy)}.`,
+    decidedBy: describeDeciding(lab, result),
+    dependsOn: circumstances.length > 0 ? `This is at ${formatList(circumstances)}.` : '',
+  }
+}
+
+/** "Assumed: arrival rate of 5/s and service time of 100 ms." Empty if nothing was assumed. */
+export function describeAssumed(lab: AnyLab, assumed: ParamValues): string {
+  const named = nameValues(lab, assumed, () => '')
+  return named.length > 0 ? `Assumed: ${formatList(named)}.` : ''
+}

@@ -1,0 +1,25 @@
+import type { AnyLab } from '../contract/lab.ts'
+import { searchBreakingPoints } from '../experiment/breaking-points/search.ts'
+import { loadBreakingPoints } from '../labs/breaking-point-catalog.ts'
+import type { BreakingPointsJob, JobProgress } from './protocol.ts'
+
+/** An update without a new result follows this many slices of work. It tells the page's watchdog that the job is alive. */
+const SLICES_PER_UPDATE = 10
+
+/** Searches a lab's breaking points, and posts the results so far. A lab that declares none has no results. */
+export async function executeBreakingPointsJob(
+  lab: AnyLab,
+  { scenario, time }: BreakingPointsJob,
+  post: (progress: JobProgress) => void,
+): Promise<void> {
+  const declared = await loadBreakingPoints(lab.id)
+  if (!declared) return post({ done: 1, total: 1, result: { kind: 'breaking-points', results: [] } })
+  let posted = -1
+  let slices = 0
+  for (const { done, results, total } of searchBreakingPoints(lab, declared, scenario, time)) {
+    slices += 1
+    if (done === posted && slices % SLICES_PER_UPDATE !== 0) continue
+    posted = done
+    post({ done, total, result: { kind: 'breaking-points', results } })
+  }
+}
