@@ -27,6 +27,20 @@ test('a pasted load trace reports its invalid line and is included in the run an
   expect(errors).toEqual([])
 })
 
+test('a column that could name runs or parts is asked about, and the answer decides the load', async ({ page }) => {
+  await openAt(page, '/autoscaling', 1000)
+  await openImporter(page, 'Import a recorded load')
+  const dialog = page.getByRole('dialog', { name: 'Import a recorded load' })
+  await dialog.getByLabel('Text to import').fill('seconds,batch,rps\n0,1,100\n60,1,200\n0,2,110\n60,2,220')
+  const question = dialog.getByRole('combobox', { name: 'Does “batch” name parts of one load, or repeated runs?' })
+  await expect(question).toHaveValue('batch=*')
+  await question.selectOption({ label: 'One run: batch 2' })
+  await expect(dialog.getByText('the load is too high')).toHaveCount(0)
+  await dialog.getByRole('button', { name: /^Start a run/ }).click()
+  await button(page, 'Share').click()
+  await expect(page.getByLabel('Link')).toHaveValue(/trace=0:110,60:220/)
+})
+
 test('probes are imported from a file, and unsupported fields are reported', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/health-checks', 1000)

@@ -3,6 +3,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../contract/param.ts'
 import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import type { SpecFile, SpecImportOptions } from '../contract/system/spec-import.ts'
+import type { ImportQuestion } from '../contract/tools.ts'
 import { joinFiles, locateInFiles, type ProjectFile } from '../formats/syntax/project.ts'
 import { type RenderedExport, renderExport } from '../scenario/config/export.ts'
 import { findImporters, importText, isOversized, loadImporters, mayBelongElsewhere } from '../scenario/config/import.ts'
@@ -21,6 +22,13 @@ interface ConfigText {
   readonly label: string
   /** The name of the entry to import, if the file configures several, such as one of its circuit breakers. */
   readonly wanted: string | undefined
+}
+
+/** Says how to answer, as in: Which run is the load? Choose with --import 'file#run=1' for “One run: run 1”. */
+function describeQuestion({ answers, text }: ImportQuestion): string {
+  const examples = answers.filter((_, index) => index < 2 || index === answers.length - 1)
+  const options = examples.map(({ label, name }) => `'file#${name.slice(0, 200)}' for “${label}”`)
+  return `${text} Choose with --import ${options.join(', or ')}.`
 }
 
 /** Runs the lab's importers. If none can read the text, throws `SetpointError` and names a lab that can. */
@@ -45,7 +53,9 @@ export async function readConfig(
     throw invalidConfig(`Cannot select “${wanted}” because ${label} has no named entries.`)
   return {
     set: Object.assign({}, ...read.map(({ set }) => set)) as ParamValues,
-    notices: read.flatMap(({ notices }) => notices).map((notice) => locateInFiles(notice, text)),
+    notices: read
+      .flatMap(({ notices, question }) => (question ? [...notices, describeQuestion(question)] : notices))
+      .map((notice) => locateInFiles(notice, text)),
     name: wanted ?? read.findLast(({ names }) => names?.[0] !== undefined)?.names?.[0],
   }
 }

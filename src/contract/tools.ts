@@ -57,8 +57,16 @@ export type ImportResult<P extends Params> =
       readonly notices: readonly string[]
       /** Names of the breakers, limits or routes in the file that the user can select. Exports keep the name. */
       readonly names?: readonly string[]
+      readonly question?: ImportQuestion
     }
   | ImportFailure
+
+/** A choice that the text leaves open, and that changes the settings. */
+export interface ImportQuestion {
+  readonly text: string
+  /** The first one was assumed. To give another, pass its `name` to the importer, as `--import file#name` does. */
+  readonly answers: readonly { readonly name: string; readonly label: string }[]
+}
 
 /** The reason why an import failed. */
 export interface ImportFailure {

@@ -30,6 +30,17 @@ const hpa = (spec: string): string => `apiVersion: autoscaling/v2\nkind: Horizon
 const zoneOnly =
   '# limit_req_zone comes first\nlimit_req_zone $host zone=a:1m rate=5r/s;\nlocation / { proxy_pass http://shop; }'
 
+test('a column that could name runs or parts is added up, with a warning that says how to choose', async () => {
+  const text = 'seconds,batch,rps\n0,1,100\n60,1,200\n0,2,110\n60,2,220'
+  writeFileSync(path, text)
+  const save = (file: string) => runSimCommand(['--save', '--lab', 'autoscaling', '--import', file], labs)
+  const [added, chosen] = [await save(path), await save(`${path}#batch=2`)]
+  expect(JSON.parse(added.stdout).params.trace).toBe('0:210,60:420')
+  expect(added.stderr).toMatch(/or repeated runs\? Choose with --import 'file#batch=\*' .* 'file#batch=1'/)
+  expect(JSON.parse(chosen.stdout).params.trace).toBe('0:110,60:220')
+  expect(chosen.stderr).not.toContain('Choose')
+})
+
 describe('an error gives one cause', () => {
   test.each([
     ['rate-limiting', zoneOnly, /^Line 2: limit_req_zone has no effect by itself[^.]*\.$/],

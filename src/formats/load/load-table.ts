@@ -10,6 +10,7 @@ import {
   type Column,
   describeLeftOut,
   filled,
+  type Label,
   mostly,
   quoteNames,
   type RecordedSeries,
@@ -108,6 +109,19 @@ function seriesNames(labels: readonly Column[], seconds: readonly number[]): rea
   return seconds.map((_, i) => (repeats ? filled(labels.map(({ cells }) => cells[i] ?? '')).join(' ') : ''))
 }
 
+/** More columns of text are a description, and naming a series without each of them would take quadratic time. */
+const MAX_LABELS = 8
+
+/** Returns the labels of a row. `nameWith` makes a series' name from the values of labels. */
+function labelsOf(columns: readonly Column[], row: number, nameWith: (values: string) => string): readonly Label[] {
+  const values = columns.map(({ cells }) => cells[row] ?? '')
+  return columns.slice(0, MAX_LABELS).map(({ name }, i) => ({
+    column: name,
+    value: values[i] ?? '',
+    rest: nameWith(filled(values.toSpliced(i, 1)).join(' ')),
+  }))
+}
+
 /** Whether a table is data, as opposed to configuration or source code that happens to contain a delimiter. */
 function isData({ names, rows }: Table, separator: string): boolean {
   if (names.some(namesTime) && separator !== ' ') return separator !== '' || rows.length > 0
@@ -154,7 +168,8 @@ function seriesIn(table: Table, separator: string, wanted: string | undefined): 
   const selected = numeric.filter(({ name }) => name === wanted)
   const requests = selected.length > 0 ? selected : selectLoadColumns(numeric, separator)
   if ('failed' in requests) return requests
-  const names = seriesNames([...texts, ...codes], times.seconds)
+  const labels = [...texts, ...codes]
+  const names = seriesNames(labels, times.seconds)
   const series = new Map<string, Series & { readonly points: Series['points'][number][] }>()
   const errors: string[] = []
   const notices = [...(table.notices ?? []), ...times.notices]
@@ -182,11 +197,13 @@ function seriesIn(table: Table, separator: string, wanted: string | undefined): 
       const error = errorOf(cells.length, table.names.length, seconds, value)
       if (error && (column.cells[i] !== '' || requests.length === 1)) errors.push(`${location}: ${error}`)
       if (error) return
-      const name = filled([names[i] ?? '', requests.length > 1 || !names[i] ? column.name : '']).join(' ')
+      const nameWith = (label = ''): string =>
+        filled([label, requests.length > 1 || !label ? column.name : '']).join(' ')
+      const name = nameWith(names[i])
       const item = series.get(name) ?? {
         name,
         quantity: quantityOf(column, name, perSecond),
-        ...(names[i] && { column: column.name }),
+        ...(names[i] && { column: column.name, labels: labelsOf(labels, i, nameWith) }),
         points: [],
         raw: table.raw === true,
         isSelected: selected.length > 0 || name === wanted,

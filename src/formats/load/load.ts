@@ -1,5 +1,5 @@
 import { formatDuration, formatNumber, formatSignificant, type Millis } from '../../base/units.ts'
-import type { ImportFailure } from '../../contract/tools.ts'
+import type { ImportFailure, ImportQuestion } from '../../contract/tools.ts'
 import { MAX_TRACE_LENGTH, MAX_TRACE_RATE, type Trace } from '../../contract/trace.ts'
 import { isFields } from '../syntax/fields.ts'
 import { describeJsonError } from '../syntax/json-error.ts'
@@ -8,10 +8,13 @@ import { parseDelimited } from '../syntax/table.ts'
 import { tablesInJson } from './load-json.ts'
 import { parseAccessLog, parseK6Log } from './load-log.ts'
 import { extractSeries, splitTables } from './load-table.ts'
+import { askAboutSum, selectRun } from './repeated-runs.ts'
 import { quoteNames, type Rates, type RecordedSeries, ratesOf } from './series.ts'
 
 /** A parsed load trace, with a notice for each adjustment or assumption. */
-export type LoadResult = { readonly trace: Trace; readonly notices: readonly string[] } | ImportFailure
+export type LoadResult =
+  | { readonly trace: Trace; readonly notices: readonly string[]; readonly question?: ImportQuestion }
+  | ImportFailure
 
 /** Links store trace times as at most nine digits of seconds. */
 const LATEST = 999_999_999
@@ -21,7 +24,7 @@ const NAMED = 3
 /**
  * Parses a recorded load from tables (Locust, Grafana, spreadsheets), access logs or Prometheus responses. Series are
  * summed, times become relative to the first point, and ignored data is reported. `wanted` selects one column
- * or series. Never throws.
+ * or series, or answers the result's question. Never throws.
  */
 export function readLoad(text: string, wanted?: string): LoadResult {
   // Leading line breaks are kept so that line numbers match the file.
@@ -111,19 +114,27 @@ function combineTables(read: readonly (RecordedSeries | ImportFailure)[], wanted
       failed.find((item) => !item.unrecognized) ??
       failed[0] ?? { failed: 'No time series was found in the input.', unrecognized: true }
     )
-  const series = found.flatMap((table) => table.series)
+  const run = selectRun(
+    found.flatMap((table) => table.series),
+    wanted,
+  )
+  const { isAnswered, series } = run
   const rates = ratesOf({
     series,
     errors: found.flatMap(({ errors }) => errors),
     notices: [
       ...found.flatMap(({ notices }) => notices),
       ...failed.map((item) => `A table was ignored. ${item.failed}`),
+      ...run.notices,
     ],
   })
-  const isMissing = wanted !== undefined && !series.some(({ isSelected }) => isSelected)
+  const isMissing = wanted !== undefined && !isAnswered && !series.some(({ isSelected }) => isSelected)
   const missing = { failed: `The recorded load has no column or series named ${quoteNames([wanted ?? ''])}.` }
   const load = isMissing ? missing : 'failed' in rates ? rates : traceFrom(rates)
-  return 'failed' in load && found.every(({ doubtful }) => doubtful) ? { ...load, unrecognized: true } : load
+  if ('failed' in load) return found.every(({ doubtful }) => doubtful) ? { ...load, unrecognized: true } : load
+  const doubt = isAnswered || 'failed' in rates ? undefined : askAboutSum(rates.added)
+  if (doubt) return { ...load, notices: [...load.notices, doubt.notice], question: doubt.question }
+  return run.question && !isAnswered ? { ...load, question: run.question } : load
 }
 
 /** Returns an error message for an invalid rate. */

@@ -14,6 +14,14 @@ export interface Point {
   readonly isFiller?: boolean
 }
 
+/** A series' value in a column that tells rows of the same time apart. */
+export interface Label {
+  readonly column: string
+  readonly value: string
+  /** The series' name without this value. */
+  readonly rest: string
+}
+
 export interface Series {
   readonly name: string
   readonly quantity: Quantity
@@ -23,6 +31,7 @@ export interface Series {
   readonly isSelected?: boolean
   /** The column that has its values, if it is named after its rows' labels. */
   readonly column?: string
+  readonly labels?: readonly Label[] | undefined
   /** The seconds between its table's times, if it may have no row for some of them. */
   readonly step?: number
   readonly points: readonly Point[]
@@ -70,6 +79,8 @@ export interface RecordedSeries {
 /** Requests per second, with per-row errors and general notices. */
 export interface Rates {
   readonly points: readonly Point[]
+  /** The series whose sum they are. */
+  readonly added: readonly Series[]
   readonly errors: readonly string[]
   readonly notices: readonly string[]
 }
@@ -320,5 +331,6 @@ export function ratesOf({ errors, notices, series }: RecordedSeries): Rates | Im
   const duplicates = new Set(
     taken.flatMap((item) => item.duplicates.map(({ location }) => `${location}: duplicate timestamp`)),
   )
-  return { points, errors: [...errors, ...duplicates], notices: [...messages, ...describeReadings(taken)] }
+  const readings = describeReadings(taken)
+  return { points, added: taken, errors: [...errors, ...duplicates], notices: [...messages, ...readings] }
 }

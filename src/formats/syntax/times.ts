@@ -119,7 +119,9 @@ function pastMidnight(times: readonly number[]): readonly number[] {
 export function parseTimeColumn(all: readonly string[], separator: string, of = 1): TimeColumn {
   const cells = all.map((cell) => (cell.length > MAX_CELL_LENGTH ? '' : cell))
   const sample = cells.find((cell) => /\d/.test(cell)) ?? ''
-  if (/^[+-]?[\d.,]+(?:e[+-]?\d+)?$/i.test(sample) && !DATE.test(sample)) return numbersOfTime(cells, separator, of)
+  const isNumber = (cell: string): boolean => /^[+-]?[\d.,]+(?:e[+-]?\d+)?$/i.test(cell) && !DATE.test(cell)
+  // One mistyped first cell must not decide how the column is read.
+  if (isNumber(sample) || 2 * cells.filter(isNumber).length > cells.length) return numbersOfTime(cells, separator, of)
   if (DATE.test(sample) && Number.isNaN(parseIsoTime(sample))) return datesIn(cells)
   const times = cells.map(plainTime)
   return { seconds: CLOCK.test(sample) ? pastMidnight(times) : times, notices: [] }

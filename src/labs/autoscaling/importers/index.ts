@@ -19,8 +19,9 @@ async function loadFrom(text: string, wanted?: string): Promise<ImportResult<typ
   const { readLoad } = await import('../../../formats/load/load.ts')
   const read = readLoad(text, wanted)
   if ('failed' in read) return read
-  const set = { loadShape: 'trace', trace: serializeTrace(read.trace) } as const
-  return { set, notices: read.notices, ...(wanted !== undefined && { names: [wanted] }) }
+  const { trace, ...remarks } = read
+  const set = { loadShape: 'trace', trace: serializeTrace(trace) } as const
+  return { set, ...remarks, ...(wanted !== undefined && { names: [wanted] }) }
 }
 
 const example = `apiVersion: autoscaling/v2

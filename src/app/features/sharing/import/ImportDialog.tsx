@@ -213,16 +213,22 @@ interface ChoiceProps {
   readonly onChoose: (name: string) => void
 }
 
-/** Selects the breaker, limit or route to import if the text defines several. */
+/** Asks the import's question, or else which breaker, limit or route to import if the text defines several. */
 function Choice({ read, wanted, onChoose }: ChoiceProps) {
-  if (!read || !('names' in read) || read.names.length < 2) return null
+  if (!read || !('set' in read)) return null
+  const { names = [] } = read
+  const { answers, text } = read.question ?? {
+    text: `Which of the ${names.length}?`,
+    answers: names.map((name) => ({ name, label: name })),
+  }
+  if (answers.length < 2) return null
   return (
     <label className="import-choice">
-      Which of the {read.names.length}?
-      <select className="menu" value={wanted ?? read.names[0]} onChange={({ target }) => onChoose(target.value)}>
-        {read.names.map((name) => (
+      {text}
+      <select className="menu" value={wanted ?? answers[0]?.name} onChange={({ target }) => onChoose(target.value)}>
+        {answers.map(({ label, name }) => (
           <option key={name} value={name}>
-            {name}
+            {label}
           </option>
         ))}
       </select>
