@@ -1,7 +1,8 @@
 import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
-import { type AnyRun, isProbeUnfinished, readProbe } from '../experiment/condition.ts'
+import { isProbeUnfinished, readProbe } from '../experiment/condition.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import type { GoalGap } from './types.ts'
 
 // The misses that a probe has forgotten by the end of the run.
@@ -12,7 +13,7 @@ interface Watch {
 }
 
 /** Keeps the sample that is farthest outside the goal's bounds. */
-function watchWorst(lab: AnyLab, run: AnyRun, { atLeast = -Infinity, atMost = Infinity, probe }: Goal): Watch {
+function watchWorst(lab: AnyLab, run: AnySimulation, { atLeast = -Infinity, atMost = Infinity, probe }: Goal): Watch {
   let hasRisen = false
   let worst = { at: 0, value: NaN, excess: 0 }
   return {
@@ -28,7 +29,7 @@ function watchWorst(lab: AnyLab, run: AnyRun, { atLeast = -Infinity, atMost = In
 }
 
 /** Judges the last sample before each reset. The parts of a sum are added up. */
-function watchResets(lab: AnyLab, run: AnyRun, goal: Goal): Watch {
+function watchResets(lab: AnyLab, run: AnySimulation, goal: Goal): Watch {
   const isSum = lab.probes[goal.probe]!.covers !== 'run'
   const ends: { readonly at: Millis; readonly value: number }[] = []
   let { params } = run
@@ -53,7 +54,7 @@ function watchResets(lab: AnyLab, run: AnyRun, goal: Goal): Watch {
 }
 
 /** Returns nothing if the probe covers the whole run, or if the goal states its own scope with a duration. */
-export function watchEarlierMiss(lab: AnyLab, run: AnyRun, goal: Goal): Watch | undefined {
+export function watchEarlierMiss(lab: AnyLab, run: AnySimulation, goal: Goal): Watch | undefined {
   const { covers, resets, unfinished } = lab.probes[goal.probe]!
   if (goal.for !== undefined) return undefined
   if (resets) return watchResets(lab, run, goal)

@@ -1,8 +1,9 @@
 import { formatDuration } from '../base/units.ts'
 import { isHarm } from '../contract/without.ts'
-import { type AnyRun, startRun } from '../experiment/condition.ts'
+import { startRun } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import type { Budget } from '../sim/budget.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { planLookAhead } from './look-ahead.ts'
 import type { RunRequest } from './request.ts'
 import { limitReplay, reachWithin } from './story-replays.ts'
@@ -12,19 +13,21 @@ import type { EarlyEnd } from './types.ts'
 
 const presetOf = ({ lab, preset }: RunRequest) => lab.presets.find(({ key }) => key === preset)
 
-function precedesEffect(request: RunRequest, { now, tally }: AnyRun): boolean {
+function precedesEffect(request: RunRequest, { now, tally }: AnySimulation): boolean {
   const { by = 0, parts = {} } = presetOf(request)?.shows ?? {}
   const count = (part: string): number => tally.counts[request.lab.partRegistry.names.indexOf(part)] ?? 0
   return now < by && Object.entries(parts).some(([part, times]) => count(part) < times)
 }
 
-const isHarmed = ({ lab }: RunRequest, { now, params, world }: AnyRun): boolean =>
-  Object.values(lab.play?.without.gains ?? {}).some((figure) =>
-    isHarm(figure, figure.read(world, params as never, now)),
-  )
+const isHarmed = ({ lab }: RunRequest, { now, params, world }: AnySimulation): boolean =>
+  Object.values(lab.play?.without.gains ?? {}).some((figure) => isHarm(figure, figure.read(world, params, now)))
 
 /** A run ends early if its preset has not shown its effect, or if it has done no harm while a longer replay does. */
-export function* findEarlyEnd(request: RunRequest, run: AnyRun, budget: Budget): Resumable<EarlyEnd | undefined> {
+export function* findEarlyEnd(
+  request: RunRequest,
+  run: AnySimulation,
+  budget: Budget,
+): Resumable<EarlyEnd | undefined> {
   const { lab, shared } = request
   const until = planLookAhead(request, shared.scenario).presetEnd
   if (precedesEffect(request, run)) return { before: 'effect', until }

@@ -5,7 +5,6 @@ import type { Goal } from '../contract/preset.ts'
 import { isSystem } from '../contract/system/lab.ts'
 import type { LabTools } from '../contract/tools.ts'
 import {
-  type AnyRun,
   GoalTracker,
   isWithinGoal,
   readProbe,
@@ -17,6 +16,7 @@ import type { Resumable } from '../experiment/resumable.ts'
 import { SettlingMonitor } from '../experiment/settling.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Budget } from '../sim/budget.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { watchEarlierMiss } from './earlier-misses.ts'
 import { watchLaterMiss } from './later-misses.ts'
 import { followRun, MIN_LOOK_AHEAD, PERIODS, planLookAhead } from './look-ahead.ts'
@@ -30,7 +30,7 @@ import type { GoalGap } from './types.ts'
 /** The time since a recovery is measured on the trial's seeds until they have had this many events. */
 const RECOVERY_EVENTS = 1_000_000
 
-function findOmitted(lab: AnyLab, run: AnyRun, goal: Goal): GoalGap | undefined {
+function findOmitted(lab: AnyLab, run: AnySimulation, goal: Goal): GoalGap | undefined {
   const { combined, omits, percentile, unit } = lab.probes[goal.probe]!
   if (omits === undefined) return undefined
   const value = readProbe(lab, run, omits)
@@ -80,7 +80,7 @@ function canBeMissedLater(lab: AnyLab, { atMost, probe }: Goal): boolean {
 }
 
 /** Follows a run to its outcome, or for as many events as a replay may have. Returns false if it was stopped. */
-function* reachOutcome(run: AnyRun, times: Iterable<Millis>, budget: Budget): Resumable<boolean> {
+function* reachOutcome(run: AnySimulation, times: Iterable<Millis>, budget: Budget): Resumable<boolean> {
   const event = limitReplay(run.number)
   for (const time of times) if (!(yield* reachWithin(run, { time, event }, budget))) break
   // The advice names a whole second, so the goal is measured there.
@@ -154,7 +154,7 @@ export function* findGoalGaps(
   if (timer && run.now < lastAct + timer.value)
     for (const i of open.keys())
       gaps[i]!.push({ kind: 'unreached', at: run.now, value: timer.value, setting: timer.name })
-  const load = utilization?.(run.params as never) ?? 0
+  const load = utilization?.(run.params) ?? 0
   // An infinite load means no capacity. That needs no warning, because requests soon become overdue and count as failed.
   if (load > 1 && load < Infinity)
     for (const i of open.keys()) gaps[i]!.push({ kind: 'overloaded', at: run.now, value: load })

@@ -265,7 +265,7 @@ export async function listLabs(): Promise<LabInfo[]> {
     title,
     question,
     presets: presets.map(({ key }) => key),
-    params: Object.keys(params).filter((key) => params[key].kind !== 'spec'),
+    params: Object.keys(params).filter((key) => params[key]?.kind !== 'spec'),
     acts: Object.keys(acts),
     probes: Object.keys(probes),
     exportFormats: (await loadTools()).exporters.map(({ key }) => key),

@@ -2,7 +2,8 @@ import type { Millis } from '../base/units.ts'
 import { UNFINISHED } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
-import { type AnyRun, isWithinGoal, readVerdictValue } from '../experiment/condition.ts'
+import { isWithinGoal, readVerdictValue } from '../experiment/condition.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 // A long enough run misses almost any goal, by chance or by its length alone. These rules keep the misses that show a change.
 
@@ -17,7 +18,7 @@ const MIN_OUTCOMES = 10
  * Call this at the end of the trial, and the result at each later checkpoint. It tells whether the goal is missed for a
  * reason that the trial did not show. `horizon` is the time within which the settings are expected to act.
  */
-export function watchLaterMiss(lab: AnyLab, run: AnyRun, goal: Goal, horizon: Millis): () => boolean {
+export function watchLaterMiss(lab: AnyLab, run: AnySimulation, goal: Goal, horizon: Millis): () => boolean {
   const { covers, unfinished, unit } = lab.probes[goal.probe]!
   const read = () => ({ at: run.now, value: readVerdictValue(lab, run, goal) })
   const trial = read()

@@ -1,11 +1,11 @@
 import type { Millis } from '../base/units.ts'
 import type { Params } from '../contract/param.ts'
-import type { AnyRun } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { toInterventions } from '../scenario/run.ts'
 import { isSameAct, presetScenario, type Scenario } from '../scenario/scenario.ts'
 import { MAX_RUN_DURATION } from '../scenario/valid-values.ts'
 import type { Budget } from '../sim/budget.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import type { RunRequest } from './request.ts'
 import { limitReplay, reachWithin } from './story-replays.ts'
 
@@ -70,7 +70,7 @@ function nextCheckpoint(now: Millis): Millis {
  * if that returns true, or at the limit of events.
  */
 export function* followRun(
-  run: AnyRun,
+  run: AnySimulation,
   { events, timerEnd, until }: { readonly events: number; readonly timerEnd: Millis; readonly until: Millis },
   budget: Budget,
   isDone: () => boolean,

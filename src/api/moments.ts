@@ -1,5 +1,5 @@
 import type { AnyLab } from '../contract/lab.ts'
-import { type AnyRun, startRun } from '../experiment/condition.ts'
+import { startRun } from '../experiment/condition.ts'
 import { MomentLog } from '../explain/moment-log.ts'
 import { type LoggedEvent, listMoments, MAX_REPEATS } from '../explain/moments.ts'
 import { outerTargets } from '../explain/outer-targets.ts'
@@ -8,20 +8,21 @@ import type { Moment } from '../explain/types.ts'
 import { isUnlogged } from '../explain/unlogged.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Position } from '../sim/model.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 /** Records the moments of a run that plays once from its start. */
 export class MomentRecorder {
   readonly log: MomentLog
   readonly #lab: AnyLab
   readonly #scenario: Scenario
-  readonly #run: AnyRun
+  readonly #run: AnySimulation
   readonly #actEvents: number[] = []
   /** By part: whether it is a response, or is logged and reports trouble or changes the state of the main machine. */
   readonly #isNotable: readonly boolean[]
   readonly #events: LoggedEvent[] = []
   readonly #latest = new Map<number, LoggedEvent>()
 
-  constructor(lab: AnyLab, scenario: Scenario, run: AnyRun) {
+  constructor(lab: AnyLab, scenario: Scenario, run: AnySimulation) {
     this.#lab = lab
     this.#scenario = scenario
     this.#run = run

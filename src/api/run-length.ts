@@ -3,13 +3,14 @@ import type { AnyLab } from '../contract/lab.ts'
 import { requireSystem } from '../contract/system/lab.ts'
 import { timeToReact } from '../contract/system/settling.ts'
 import { affordableDuration } from '../experiment/affordable.ts'
-import { type AnyRun, readProbe } from '../experiment/condition.ts'
+import { readProbe } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import type { SettlingMonitor } from '../experiment/settling.ts'
 import { longestWideDuration, neededRunLength } from '../scenario/run-length.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { MAX_RUN_DURATION } from '../scenario/valid-values.ts'
 import type { Budget } from '../sim/budget.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 /** A run whose length the user did not choose has about this many events at most, so that it takes seconds. */
 const MAX_EVENTS = 5_000_000
@@ -58,14 +59,14 @@ export const SETTLING_LIMITS =
   `${formatDuration(MAX_SETTLING)} after the last fault, at ${formatCount(MAX_EVENTS, 'events')}, ` +
   `or at a growing backlog of ${formatNumber(MAX_UNFINISHED)}`
 
-const countUnfinished = (lab: AnyLab, run: AnyRun): number =>
+const countUnfinished = (lab: AnyLab, run: AnySimulation): number =>
   readProbe(lab, run, 'inFlight') + (readProbe(lab, run, 'messagesStored') || 0)
 
 /** Yields later end times until a system's run has settled, within `SETTLING_LIMITS`. Reach each before requesting the next. */
 export function* extendUntilSettled(
   lab: AnyLab,
   { acts }: Scenario,
-  run: AnyRun,
+  run: AnySimulation,
   monitor: SettlingMonitor,
 ): Iterable<Millis> {
   const limit = Math.min(MAX_RUN_DURATION, (acts.at(-1)?.at ?? 0) + MAX_SETTLING)
@@ -83,10 +84,10 @@ export function* extendUntilSettled(
  * Likewise for the default length: until the acts are over and the system is healthy or no longer recovering. Scripts
  * rely on this length, so it must not change. It says nothing about whether the run has settled.
  */
-export function* extendToDefaultEnd(lab: AnyLab, { acts }: Scenario, run: AnyRun): Iterable<Millis> {
+export function* extendToDefaultEnd(lab: AnyLab, { acts }: Scenario, run: AnySimulation): Iterable<Millis> {
   const lastAct = acts.at(-1)?.at
   if (lastAct === undefined) return
-  const watch = timeToReact(requireSystem(lab).faultResponse(run.params as never).reactionTime)
+  const watch = timeToReact(requireSystem(lab).faultResponse(run.params).reactionTime)
   let lowest = { unfinished: Infinity, at: run.now }
   while (run.number < MAX_EVENTS && run.now + STEP <= MAX_RUN_DURATION) {
     const unfinished = countUnfinished(lab, run)

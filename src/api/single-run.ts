@@ -4,14 +4,7 @@ import { specOf } from '../contract/derive.ts'
 import type { Invariant } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
-import {
-  type AnyRun,
-  countOverdue,
-  isProbeUnfinished,
-  readProbe,
-  readWorstCase,
-  startRun,
-} from '../experiment/condition.ts'
+import { countOverdue, isProbeUnfinished, readProbe, readWorstCase, startRun } from '../experiment/condition.ts'
 import { anyFails } from '../experiment/invariant-checks.ts'
 import { explainExceededLimitSync } from '../experiment/limit-diagnosis.ts'
 import type { Resumable } from '../experiment/resumable.ts'
@@ -23,6 +16,7 @@ import { isSameAct, presetScenario } from '../scenario/scenario.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { AdvanceResult } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { describeEarlyEnd, findEarlyEnd } from './early-end.ts'
 import type { Execution } from './execution.ts'
 import { MomentRecorder } from './moments.ts'
@@ -40,7 +34,7 @@ export interface InvariantViolation {
 }
 
 export interface FinishedRun {
-  readonly simulation: AnyRun
+  readonly simulation: AnySimulation
   readonly ended: AdvanceResult
   readonly violations: readonly InvariantViolation[]
   /** Keys of the invariants that could be checked with these settings. */
@@ -55,7 +49,7 @@ export interface FinishedRun {
 
 /** Additional output of a run. */
 interface Recording {
-  readonly observe?: (run: AnyRun) => Observer<unknown>
+  readonly observe?: (run: AnySimulation) => Observer<unknown>
   /** Ends the run early. */
   readonly isFull?: () => boolean
 }
@@ -76,7 +70,7 @@ export async function executeRun(
   const checked = new Set<string>()
   const check = (event: unknown): void => {
     for (const invariant of invariants) {
-      const holds = invariant.holds(simulation.world, simulation.params as never, simulation.now)
+      const holds = invariant.holds(simulation.world, simulation.params, simulation.now)
       if (holds !== undefined) checked.add(invariant.key)
       if (holds !== false || broken.has(invariant.key)) continue
       const at: Position = simulation.position
@@ -99,7 +93,7 @@ export async function executeRun(
     handled() {
       const { now, params, world } = simulation
       moments?.handled()
-      if (checked.size < invariants.length || hasViolation(world, params as never, now)) check(current)
+      if (checked.size < invariants.length || hasViolation(world, params, now)) check(current)
     },
   }
   check(undefined)
@@ -167,7 +161,7 @@ export function summarizeRun(
     ...(story && { story }),
     ...(moments && { moments: moments.map(({ position, text }) => ({ at: position.time, text })) }),
     ...(endedEarly && { endedEarly }),
-    probes: Object.fromEntries(probes.map(([name, probe]) => [name, finite(probe.read(world, params as never, now))])),
+    probes: Object.fromEntries(probes.map(([name, probe]) => [name, finite(probe.read(world, params, now))])),
     unfinished: Object.keys(lab.probes).filter(
       (name) => isProbeUnfinished(lab, simulation, name) || omitsOverdue(name),
     ),

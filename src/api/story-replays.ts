@@ -4,10 +4,11 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { WorkSource } from '../contract/system/fault-response.ts'
 import { readAccruedHarm, readPendingHarm } from '../contract/system/harm.ts'
 import { requireSystem } from '../contract/system/lab.ts'
-import { type AnyRun, readProbe, startRun } from '../experiment/condition.ts'
+import { readProbe, startRun } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import type { Replay, Variant } from '../system/analysis/judge/causes.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
@@ -27,7 +28,7 @@ export interface Window {
 export const limitReplay = (events: number): number => MAX_GROWTH.factor * events + MAX_GROWTH.events
 
 /** Advances a run to the target's time. Returns false if the target's event or another limit stopped it before. */
-export function* reachWithin(run: AnyRun, target: Position, budget: Budget): Resumable<boolean> {
+export function* reachWithin(run: AnySimulation, target: Position, budget: Budget): Resumable<boolean> {
   for (;;) {
     const ended = run.advance(target, budget)
     if (ended !== 'behind') return ended === 'arrived' && run.number < target.event
@@ -38,7 +39,7 @@ export function* reachWithin(run: AnyRun, target: Position, budget: Budget): Res
 /** The run of one variant, which stops after `maxEvents` events. */
 export class VariantRun {
   readonly lab: AnyLab
-  readonly run: AnyRun
+  readonly run: AnySimulation
   readonly #workloads: readonly WorkSource[]
   readonly #maxEvents: number
 

@@ -8,11 +8,11 @@ import type { WorkSource } from '../contract/system/fault-response.ts'
 import { type Losses, mapLosses, readAccruedHarm, readPendingHarm } from '../contract/system/harm.ts'
 import { requireSystem } from '../contract/system/lab.ts'
 import type { PeriodRecord } from '../contract/system/remedies.ts'
-import type { AnyRun } from '../experiment/condition.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import { SettlingMonitor } from '../experiment/settling.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { listSchedule } from '../scenario/schedule.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { isTrigger, testCauses } from '../system/analysis/judge/causes.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
@@ -75,14 +75,14 @@ export class StoryRecorder {
   #totals: Totals = { at: 0, lost: 0, losses: mapLosses(() => 0), harm: 0 }
   #diagnosedAt: Millis = 0
 
-  constructor(request: RunRequest, run: AnyRun) {
+  constructor(request: RunRequest, run: AnySimulation) {
     this.settling = new SettlingMonitor(request.lab, request.shared.scenario.acts, run)
     this.#request = request
     this.#workloads = requireSystem(request.lab).faultResponse(request.shared.scenario.params).workloads
   }
 
   /** Samples the run at `time`, which must not be past its next event. */
-  sample(run: AnyRun, time: Millis): void {
+  sample(run: AnySimulation, time: Millis): void {
     const { key } = requireSystem(this.#request.lab).status(run.world)
     const totals = this.#readTotals(run, time)
     const second = Math.max(0, (Math.floor(run.now / SECOND) - 1) * SECOND)
@@ -106,7 +106,7 @@ export class StoryRecorder {
   }
 
   /** Takes the last sample, tests the causes by replays, and returns the story. */
-  async finish(run: AnyRun, execution: Execution): Promise<Story> {
+  async finish(run: AnySimulation, execution: Execution): Promise<Story> {
     this.sample(run, run.now)
     const { lab } = this.#request
     const { diagnostics } = requireSystem(lab)
@@ -132,7 +132,7 @@ export class StoryRecorder {
     }
   }
 
-  async #tellPeriods(run: AnyRun, stuck: number, execution: Execution): Promise<readonly UnhealthyPeriod[]> {
+  async #tellPeriods(run: AnySimulation, stuck: number, execution: Execution): Promise<readonly UnhealthyPeriod[]> {
     const { lab, shared } = this.#request
     const { scenario } = shared
     const windows = this.#periods.map(({ after, before }) => ({ from: before.at, to: after.at }))
@@ -179,7 +179,7 @@ export class StoryRecorder {
     return told.map((period, index) => ({ ...period, weaknesses: weaknesses.get(index) ?? [] }))
   }
 
-  #readEnd(period: Period, run: AnyRun): void {
+  #readEnd(period: Period, run: AnySimulation): void {
     const { lab } = this.#request
     period.record = { params: { ...run.params }, counts: [...run.tally.counts] }
     period.pending = readPendingHarm(this.#readerOf(run))
@@ -187,12 +187,12 @@ export class StoryRecorder {
     period.restarts = requireSystem(lab).diagnostics.listRestarts(createRunState(lab, run), period.from - MIN_RECOVERY)
   }
 
-  #readerOf({ now, params, world }: AnyRun): (probe: string) => number {
+  #readerOf({ now, params, world }: AnySimulation): (probe: string) => number {
     const probes: Readonly<Record<string, Probe<Params, unknown>>> = this.#request.lab.probes
-    return (probe) => probes[probe]!.read(world, params as never, now)
+    return (probe) => probes[probe]!.read(world, params, now)
   }
 
-  #readTotals(run: AnyRun, at: Millis): Totals {
+  #readTotals(run: AnySimulation, at: Millis): Totals {
     const read = this.#readerOf(run)
     const lost = read('lostWork')
     const harm = readAccruedHarm(this.#workloads, read)
@@ -201,7 +201,7 @@ export class StoryRecorder {
     return { at, lost, harm, losses: isHarmless ? this.#totals.losses : addLosses(diagnostics.listLosses(run.world)) }
   }
 
-  #measureBacklogs({ now, world }: AnyRun): void {
+  #measureBacklogs({ now, world }: AnySimulation): void {
     for (const [index, { noun, part, read }] of requireSystem(this.#request.lab).diagnostics.levels.entries()) {
       const count = read(world)
       if (count < MIN_PEAK) this.#backlogs.delete(index)
@@ -210,7 +210,7 @@ export class StoryRecorder {
     }
   }
 
-  #diagnose({ from, phases }: Period, run: AnyRun): void {
+  #diagnose({ from, phases }: Period, run: AnySimulation): void {
     const { lab } = this.#request
     const interval = run.now - this.#diagnosedAt
     if (interval < DIAGNOSIS_SPACING * (run.now - from)) return

@@ -33,9 +33,7 @@ export async function checkGoals(request: RunRequest, measured: GoalTrial, execu
     shared: { trial },
   } = request
   const { sweep, results } = measured
-  const restsOnGuesses = asSystem(lab)?.guesses(sweep.scenarios[0]!.params as never).length
-    ? (true as const)
-    : undefined
+  const restsOnGuesses = asSystem(lab)?.guesses(sweep.scenarios[0]!.params).length ? (true as const) : undefined
   const passes = sweep.goals.map(
     (_, i) => results.length === trial.seeds && results.every(({ goals }) => goals[i]!.passed),
   )

@@ -1,21 +1,16 @@
 // A goal can be missed only because the run ends too early. These searches find the length that decides it.
+
 import { formatDuration, type Millis } from '../base/units.ts'
 import { describeGoal, type Measurement } from '../contract/condition.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
-import {
-  type AnyRun,
-  countOverdue,
-  isProbeUnfinished,
-  readProbe,
-  startRun,
-  watchGoals,
-} from '../experiment/condition.ts'
+import { countOverdue, isProbeUnfinished, readProbe, startRun, watchGoals } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep/sweep.ts'
 import { MAX_RUN_DURATION } from '../scenario/valid-values.ts'
 import type { Budget } from '../sim/budget.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { followRun, MIN_LOOK_AHEAD, PERIODS, planLookAhead } from './look-ahead.ts'
 import type { RunRequest } from './request.ts'
 import { MAX_UNFINISHED } from './run-length.ts'
@@ -68,7 +63,7 @@ function isMissedForGood(lab: AnyLab, { atMost = Infinity, probe }: Goal, { over
 }
 
 /** Tells whether a large backlog of overdue work still grows after the last act. Each further second would examine it all. */
-function watchPileUp(lab: AnyLab, run: AnyRun, lastAct: Millis): () => boolean {
+function watchPileUp(lab: AnyLab, run: AnySimulation, lastAct: Millis): () => boolean {
   let latest = Infinity
   return () => {
     const before = latest

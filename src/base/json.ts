@@ -31,6 +31,7 @@ export function mergeFields<T>(
   if (isSameJson(theirs, base)) return mine
   if (!isRecord(mine) || !isRecord(theirs)) return pickChanged(mine, theirs, base) ?? theirs
   const entries = Object.keys({ ...theirs, ...mine }).map((key) => {
+    // biome-ignore lint/plugin: Only the caller knows the type of the fields that its `merge` takes.
     const read = (copy: unknown) => (isRecord(copy) && Object.hasOwn(copy, key) ? copy[key] : undefined) as never
     return [key, isSameJson(read(theirs), read(base)) ? read(mine) : merge(read(mine), read(theirs), read(base))]
   })

@@ -12,7 +12,7 @@ import { readParamValue } from '../api/request.ts'
 import { formatCount } from '../base/units.ts'
 import { labOf, SPEC, specOfLab } from '../contract/derive.ts'
 import { DESIGN } from '../contract/design/design-slot.ts'
-import type { ParamValues } from '../contract/param.ts'
+import { getParam, type ParamValues } from '../contract/param.ts'
 import { getTaskParam, listTaskControls } from '../course/answers/task-link.ts'
 import type { Course, LabTask } from '../course/model/task-kinds.ts'
 import { type FoundFile, MAX_FILE_LENGTH } from '../course/submissions/found-files.ts'
@@ -59,7 +59,7 @@ function readChallengeAnswer({ lab, task }: LabTask, { set, system }: CliArgumen
   const values = set.map(splitAssignment).map(([name, text]) => {
     if (!Object.hasOwn(params, name))
       throw new UsageError(`This challenge has no setting ${quoteUntrusted(name)}${suggestionSuffix(name, controls)}`)
-    return [name, readParamValue(name, params[name], text, notation)] as const
+    return [name, readParamValue(name, getParam({ params }, name), text, notation)] as const
   })
   const answer = { ...Object.fromEntries(values), ...(edited && { [SPEC]: specOfLab(edited) }) }
   return { name: system ?? '--set', lab: lab.id, task: task.key, answer }

@@ -16,10 +16,11 @@ import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { type AnyRun, readProbe } from '../experiment/condition.ts'
+import { readProbe } from '../experiment/condition.ts'
 import { ResourceLimitError } from '../experiment/limit-diagnosis.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import type { Observer } from '../sim/model.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
 import { reportDrill } from './sim-drill.ts'
 import { reportFixes } from './sim-fixes.ts'
@@ -142,11 +143,11 @@ async function reportSeriesOrLog(
   const { lab } = request
   const probes = Object.keys(lab.probes)
   const rows: CsvField[][] = [prints === 'log' ? ['timeMs', 'event', 'part', 'text'] : ['timeMs', ...probes]]
-  const series = (run: AnyRun) => ({
+  const series = (run: AnySimulation) => ({
     sampled: (time: Millis) => rows.push([time, ...probes.map((probe) => readProbe(lab, run, probe, time))]),
   })
   const formatted = new WeakMap<ParamValues, Record<string, string>>()
-  const log = (run: AnyRun): Observer<unknown> => ({
+  const log = (run: AnySimulation): Observer<unknown> => ({
     onNote(note) {
       if (note.kind === 'log') rows.push([run.now, run.number, 'console', note.text])
     },

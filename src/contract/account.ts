@@ -98,11 +98,11 @@ export const createExplainers = <P extends Params, World, Event>(): Explainers<P
   defineEvent: (parts, { account, ...details }) => ({
     ...(details as Explanation<P, World, Event>),
     parts,
-    ...(account && { account: (inquiry) => account(inquiry.occurrence as never, inquiry) }),
+    ...(account && { account: (inquiry) => account(inquiry.occurrence as Parameters<typeof account>[0], inquiry) }),
   }),
   explainCaption: ({ kind }, account) => ({
     kind,
-    account: (inquiry) => account(inquiry.caption?.figures as never, inquiry),
+    account: (inquiry) => account(inquiry.caption?.figures as Parameters<typeof account>[0], inquiry),
   }),
 })
 

@@ -147,7 +147,7 @@ interface RuleBuilders<P extends Params, World> {
 }
 
 export const createBeatRules = <P extends Params, World>(): RuleBuilders<P, World> => ({
-  onEvent: (parts, head, tell) => ({ ...head, parts, tell: (run, values) => tell(values as never, run) }),
+  onEvent: (parts, head, tell) => ({ ...head, parts, tell: (run, values) => tell(values, run) }),
   onCaption: (kind, head, tell) => ({
     ...head,
     tell(run) {

@@ -2,8 +2,7 @@ import { withLazy } from '../base/lazy.ts'
 import { DESIGN, designOf } from './design/design-slot.ts'
 import type { AnyLab } from './lab.ts'
 import { defaults, isCode, MAX_SPEC_LENGTH, type ParamValues, type SpecParam } from './param.ts'
-import type { Derivation, SpecDiagnostic, SystemLab } from './system/lab.ts'
-import { isSystem } from './system/lab.ts'
+import { type Derivation, isSystem, type SpecDiagnostic, type SystemLab } from './system/lab.ts'
 
 /** The name of the parameter that holds the text from which a lab is derived. */
 export const SPEC = 'spec'
@@ -82,9 +81,11 @@ export function defineDerivedLab({ example, compile, ...shared }: LabFamily): Sy
     const { baseline } = preset
     const lazy = {
       acts: () => [...compiled().plannedActs, ...preset.acts].sort((a, b) => a.at - b.at),
-      ...(baseline && { baseline: () => ({ ...baseline, set: withSpecDefaults(compiled(), baseline.set as never) }) }),
+      ...(baseline && {
+        baseline: () => ({ ...baseline, set: withSpecDefaults(compiled(), baseline.set as ParamValues) }),
+      }),
     }
-    presets.push(withLazy({ ...preset, params }, lazy) as never)
+    presets.push(withLazy({ ...preset, params }, lazy))
   }
   return deriveOrThrow(example, `example of ${shared.id}`)
 }
@@ -96,7 +97,7 @@ export const describeDiagnostic = ({ line, message }: SpecDiagnostic): string =>
 export const specOf = (params: ParamValues | undefined): string => String(params?.[SPEC] ?? '')
 
 /** Returns the specification that a lab was derived from, or an empty string for other labs. */
-export const specOfLab = (lab: AnyLab): string => lab.params[SPEC]?.default ?? ''
+export const specOfLab = (lab: AnyLab): string => String(lab.params[SPEC]?.default ?? '')
 
 /** If the settings select a specification, adds its values for all parameters that they omit. */
 export const withSpecDefaults = (lab: AnyLab, settings: ParamValues = {}): ParamValues =>
@@ -105,14 +106,12 @@ export const withSpecDefaults = (lab: AnyLab, settings: ParamValues = {}): Param
 /** Returns the parameters of `second` whose defaults differ from those of `first`: `spec` itself, and the settings in it. */
 export const specDifferences = (first: AnyLab, second: AnyLab): ParamValues =>
   Object.fromEntries(
-    Object.entries(defaults(second.params) as ParamValues).filter(
-      ([name, value]) => value !== first.params[name]?.default,
-    ),
+    Object.entries(defaults(second.params)).filter(([name, value]) => value !== first.params[name]?.default),
   )
 
 /** Returns a value for exactly the parameters that the scenario's lab declares, using its defaults for missing ones. */
 export function completeParams(lab: AnyLab, params: ParamValues): ParamValues {
-  const declared = defaults(labOf(lab, params).params) as ParamValues
+  const declared = defaults(labOf(lab, params).params)
   const known = Object.entries(params).filter(([name]) => !isSystem(lab) || Object.hasOwn(declared, name))
   return { ...declared, ...Object.fromEntries(known) }
 }

@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import type { DiagramDefinition } from '../machine/mermaid.ts'
 import type { Drawable, PartRegistry, Tone } from '../machine/part.ts'
 import type { Model } from '../sim/model.ts'
 import type { Explanation } from './account.ts'
@@ -210,7 +211,7 @@ export interface Lab<
   World = unknown,
   Event = unknown,
   Stream extends string = string,
-  D extends Readonly<Record<string, Drawable>> = Readonly<Record<string, Drawable>>,
+  D extends Readonly<Record<string, Drawable>> = Readonly<Record<string, DiagramDefinition>>,
 > {
   readonly id: string
   /** Position in the catalog, starting at 1. */
@@ -285,16 +286,31 @@ export interface Lab<
 }
 
 /** A lab with its type parameters erased, as used by the catalog, worker and page. */
-// biome-ignore lint/suspicious/noExplicitAny: the registry forgets the types of its members on purpose
-export type AnyLab = Lab<any, any, any, any, any>
+export type AnyLab = Lab
 
-/** Declares a lab while preserving its inferred types. */
+/** Returns the machine, flowchart or sequence with this key. Throws if the lab has none. */
+export function getDiagram({ partRegistry }: Pick<AnyLab, 'partRegistry'>, key: string): DiagramDefinition {
+  const diagram = partRegistry.diagrams[key]
+  if (diagram === undefined) throw new Error(`The lab has no diagram “${key}”.`)
+  return diagram
+}
+
+/** Erases the types of some of a lab's declarations, so that they can be part of an `AnyLab`. */
+export function eraseTypes<P extends Params, World, Event, Key extends keyof AnyLab>(
+  declarations: Partial<Lab<P, World, Event>> & Record<Key, unknown>,
+): Pick<AnyLab, Key> {
+  // biome-ignore lint/plugin: Shared code passes a lab only the parameters, worlds and events of its own model.
+  return declarations as never
+}
+
+/** Checks that a lab's declarations agree on its parameters, world and events, and then erases those types. */
 export function defineLab<
   const P extends Params,
   World,
   Event,
   Stream extends string,
   const D extends Readonly<Record<string, Drawable>>,
->(lab: Lab<P, World, Event, Stream, D>): Lab<P, World, Event, Stream, D> {
-  return lab
+>(lab: Lab<P, World, Event, Stream, D>): AnyLab {
+  // biome-ignore lint/plugin: Shared code passes a lab only the parameters, worlds and events of its own model.
+  return lab as never
 }

@@ -144,18 +144,17 @@ export type ParamValue = number | string | boolean
 export type ParamValues = Readonly<Record<string, ParamValue>>
 export type Params = Readonly<Record<string, Param>>
 
+/** The type of one parameter's value. It distributes over a union, so that of any parameter is `ParamValue`. */
+type ValueOf<T extends Param> = T extends { readonly kind: 'number' }
+  ? number
+  : T extends { readonly kind: 'switch' }
+    ? boolean
+    : T extends { readonly options: infer O }
+      ? keyof O & string
+      : string
+
 /** The typed parameter values that a model reads. */
-export type Values<P extends Params> = {
-  readonly [K in keyof P]: P[K] extends { readonly kind: 'number' }
-    ? number
-    : P[K] extends { readonly kind: 'switch' }
-      ? boolean
-      : P[K] extends { readonly options: infer O }
-        ? keyof O & string
-        : P[K] extends { readonly kind: 'trace' | 'spec' }
-          ? string
-          : never
-}
+export type Values<P extends Params> = { readonly [K in keyof P]: ValueOf<P[K]> }
 
 /** Declares parameters while preserving their inferred types. Throws if a default is invalid. */
 export function defineParams<const P extends Params>(params: P): P {
@@ -271,3 +270,20 @@ export function applyDependentBounds<V extends ParamValues>(params: Params, valu
 export function roundToGrid({ min, max, step }: NumberParam, value: number): number {
   return Math.min(max, snap(Math.min(max, Math.max(min, value)), min, step))
 }
+
+type ParamOfKind<Kind extends Param['kind']> = Extract<Param, { readonly kind: Kind }>
+
+/** Returns the declaration of a lab's parameter. Throws if there is none of that name, or if it is of another `kind`. */
+export function getParam<Kind extends Param['kind'] = Param['kind']>(
+  lab: { readonly params: Params },
+  name: string,
+  kind?: Kind,
+): ParamOfKind<Kind> {
+  const param = lab.params[name]
+  if (param === undefined) throw new Error(`The lab has no parameter “${name}”.`)
+  if (kind !== undefined && param.kind !== kind) throw new Error(`The parameter “${name}” is not a ${kind}.`)
+  return param as ParamOfKind<Kind>
+}
+
+/** Whether other settings narrow the values of this one. */
+export const hasDependentBounds = (param: Param): boolean => param.kind === 'number' && param.within !== undefined

@@ -69,10 +69,10 @@ export const installer = new LateBinding<Installer>('The interpreter of designs'
 export const stateDiagram = (...lines: readonly string[]): string => ['stateDiagram-v2', ...lines].join('\n  ')
 
 /** Adds design slots to a lab. A run uses at most one, and runs without a design are unaffected. */
-export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, Values>(
-  plain: Lab,
+export function withDesignSlot<World extends HasDesignSlot, Values>(
+  plain: AnyLab,
   ...declarations: readonly DesignSlotDeclaration<World, Values>[]
-): Lab {
+): AnyLab {
   // Safe because a slot only receives the worlds and parameters of its own lab.
   const declared = declarations as unknown as readonly AnyDesignSlot[]
   const indexFor = (text: string): number => (text === '' ? 0 : installer.value.selectSlot(declared, text))
@@ -107,6 +107,6 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
       { words: () => installer.value.listTerms(driver) },
     )
   })
-  const lab: Lab = { ...plain, designSlot: designSlots[0] }
+  const lab: AnyLab = { ...plain, ...(designSlots[0] && { designSlot: designSlots[0] }) }
   return lab
 }

@@ -8,7 +8,7 @@ import {
   type Diagnostic,
   type MissedGoal,
 } from '../contract/design/design-slot.ts'
-import type { AnyLab } from '../contract/lab.ts'
+import { type AnyLab, eraseTypes } from '../contract/lab.ts'
 import { isCode, type Params, type ParamValues } from '../contract/param.ts'
 import { createPartRegistry } from '../machine/part.ts'
 import type { SimContext } from '../sim/model.ts'
@@ -27,8 +27,7 @@ import {
   referenceComparison,
   toPortableMermaid,
 } from './drawing.ts'
-import type { DesignTimer, HasDesignSlot } from './driver.ts'
-import { type ConventionsByComponent, runner, slotConventions } from './driver.ts'
+import { type ConventionsByComponent, type DesignTimer, type HasDesignSlot, runner, slotConventions } from './driver.ts'
 import { designRunner } from './execution.ts'
 import { listUsedTerms, withoutControls, withoutGuards, withoutMarks } from './hidden-controls.ts'
 import { findSlotDirective, splitSourceLines } from './outline.ts'
@@ -115,7 +114,7 @@ function review(slots: readonly AnyDesignSlot[], text: string): DesignCheck {
   return { diagnostics: [...before, ...diagnostics], parts, reading, lines, runs: design !== undefined }
 }
 
-const isTimer = (event: { readonly type?: string }): event is DesignTimer => event.type === 'designTimer'
+const isTimer = (event: unknown): event is DesignTimer => (event as Partial<DesignTimer>).type === 'designTimer'
 
 /** Returns the label of the first mechanism setting that has another value in `after`. */
 const findChangedSetting = (params: Params, before: ParamValues, after: ParamValues): string | undefined =>
@@ -137,11 +136,11 @@ function wrapModel({ partRegistry, model, params }: AnyLab, declared: AnyDesignS
       },
     }),
     start(ctx) {
-      const world: HasDesignSlot = model.start(ctx)
+      const world = model.start(ctx) as HasDesignSlot
       driver.start(world, ctx, text, partRegistry.names.length)
       return world
     },
-    handle(world: HasDesignSlot, event: object, ctx) {
+    handle(world: HasDesignSlot, event, ctx) {
       if (isTimer(event)) wake(world, ctx, event.member)
       else model.handle(world, event, ctx)
     },
@@ -161,7 +160,7 @@ function invariantsOf({ invariants }: AnyLab, { unchecked }: AnyDesignSlot): Any
     {
       key: 'settles',
       label: 'Your design has no infinite loop',
-      holds: ({ designSlot }: HasDesignSlot) => !designSlot?.loop,
+      holds: (world) => !(world as HasDesignSlot).designSlot?.loop,
     },
     ...invariants.map((invariant) => (unchecked.includes(invariant.key) ? { ...invariant, ...off } : invariant)),
   ]
@@ -210,6 +209,12 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     ? designToFlow(design, driver.adapter, driver.read(text).parts?.nodes ?? [])
     : designToMachine(design, driver.adapter)
   const presenters = createPresenters(driver, design, isCode(text))
+  const own = eraseTypes({
+    diagrams: [{ key: DESIGN, tab: diagram.title, highlight: presenters.highlight }],
+    views: [{ key: DESIGN, tab: diagram.title, read: presenters.read }],
+    probes,
+    condition: presenters.condition,
+  })
   const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
   const { charts, params } = withActiveSettings(lab, declared, design, text)
   const difference = {
@@ -238,15 +243,12 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     ),
     params,
     main: DESIGN,
-    diagrams: [
-      { key: DESIGN, tab: diagram.title, highlight: presenters.highlight },
-      ...lab.diagrams.filter(shown).map(withoutGuards),
-    ],
-    views: [...(lab.views ?? []).filter(shown), { key: DESIGN, tab: diagram.title, read: presenters.read }],
+    diagrams: [...own.diagrams, ...lab.diagrams.filter(shown).map(withoutGuards)],
+    views: [...(lab.views ?? []).filter(shown), ...(own.views ?? [])],
     layout: { ...lab.layout, sweepTabs: lab.layout.sweepTabs?.filter(shown) ?? [] },
     charts: charts.filter(shown),
-    probes: { ...lab.probes, ...probes },
-    condition: presenters.condition,
+    probes: { ...lab.probes, ...own.probes },
+    condition: own.condition,
     news: undefined,
     explanations: [explainDecision(design), ...withoutAccounts(lab.explanations)],
     invariants: invariantsOf(lab, declared),
@@ -260,7 +262,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
         searches: [difference, ...searches.map((item) => (violation ? { ...item, part: 'violation.caused' } : item))],
       }
     },
-    describeEvent: (event: object) => (isTimer(event) ? 'A timer in your design expired' : lab.describeEvent(event)),
+    describeEvent: (event) => (isTimer(event) ? 'A timer in your design expired' : lab.describeEvent(event)),
     ...changes,
   }
 }

@@ -1,36 +1,30 @@
 import type { Millis } from '../base/units.ts'
-import { type Probe, UNFINISHED } from '../contract/chart.ts'
+import { UNFINISHED } from '../contract/chart.ts'
 import type { Measurement } from '../contract/condition.ts'
 import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Params } from '../contract/param.ts'
 import type { Condition, Goal } from '../contract/preset.ts'
 import { simulationSetup, toInterventions } from '../scenario/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { Simulation } from '../sim/simulation.ts'
-
-/** A run of any lab. */
-export type AnyRun = Simulation<Scenario['params'], unknown, unknown>
+import { type AnySimulation, Simulation } from '../sim/simulation.ts'
 
 /** The simulation fields that probes read. */
-type ProbeInput = Pick<Simulation<unknown, unknown, unknown>, 'world' | 'params' | 'now'>
+type ProbeInput = Pick<AnySimulation, 'world' | 'params' | 'now'>
 
 /** Creates a simulation at time 0 with the scenario's acts scheduled. */
-export function startRun(lab: AnyLab, scenario: Scenario): AnyRun {
+export function startRun(lab: AnyLab, scenario: Scenario): AnySimulation {
   const run = new Simulation(simulationSetup(lab, scenario))
   run.plan(toInterventions(lab, scenario))
   return run
 }
 
-const probesOf = (lab: AnyLab): Readonly<Record<string, Probe<Params, unknown>>> => lab.probes
-
 /** Reads a probe at `time`, which must not be past the next event. Returns NaN for an unknown probe. */
 export const readProbe = (lab: AnyLab, { world, params, now }: ProbeInput, probe: string, time: Millis = now): number =>
-  probesOf(labOf(lab, params as Scenario['params']))[probe]?.read(world, params as never, time) ?? NaN
+  labOf(lab, params).probes[probe]?.read(world, params, time) ?? NaN
 
 /** Whether a duration metric, such as time to recover, is still waiting for its end event. */
 export const isProbeUnfinished = (lab: AnyLab, { world, params }: ProbeInput, probe: string): boolean =>
-  probesOf(labOf(lab, params as Scenario['params']))[probe]?.unfinished?.(world, params as never) ?? false
+  labOf(lab, params).probes[probe]?.unfinished?.(world, params) ?? false
 
 /** Reads the metric value to test against a goal. A duration that has not ended exceeds any upper bound. */
 export const readGoalValue = (lab: AnyLab, run: ProbeInput, { probe, atMost }: Goal, time?: Millis): number =>
@@ -38,16 +32,14 @@ export const readGoalValue = (lab: AnyLab, run: ProbeInput, { probe, atMost }: G
 
 /** Counts the requests that are still in flight long after they should have completed. */
 export const countOverdue = (lab: AnyLab, { world, params, now }: ProbeInput, time: Millis = now): number =>
-  labOf(lab, params as Scenario['params']).overdue?.count(world, params as never, time) ?? 0
+  labOf(lab, params).overdue?.count(world, params, time) ?? 0
 
 /** Reads what a probe would be if the overdue requests never got a response. That makes a latency `UNFINISHED`. */
 export function readWorstCase(lab: AnyLab, run: ProbeInput, probe: string, now: Millis = run.now): number {
   const value = readProbe(lab, run, probe, now)
-  const worstCase = labOf(lab, run.params as Scenario['params']).overdue?.worstCases[probe]
+  const worstCase = labOf(lab, run.params).overdue?.worstCases[probe]
   const count = worstCase ? countOverdue(lab, run, now) : 0
-  return worstCase && count > 0
-    ? worstCase(value, { count, world: run.world, params: run.params as never, now })
-    : value
+  return worstCase && count > 0 ? worstCase(value, { count, world: run.world, params: run.params, now }) : value
 }
 
 /** Like `readGoalValue`, but a value must also meet the goal in its worst case. Overdue requests never help to meet one. */
@@ -70,7 +62,7 @@ export function measureGoal(lab: AnyLab, run: ProbeInput, tracker: GoalTracker):
 }
 
 /** Reads every probe at the run's current position. Times until an event that has not happened are `UNFINISHED`. */
-export const readAllProbes = (lab: AnyLab, run: AnyRun): Readonly<Record<string, number>> =>
+export const readAllProbes = (lab: AnyLab, run: AnySimulation): Readonly<Record<string, number>> =>
   Object.fromEntries(
     Object.keys(lab.probes).map((probe) => [
       probe,
@@ -116,7 +108,7 @@ export class GoalTracker {
 }
 
 /** Tracks goals from the start of a run, replacing its observer. Returns a function that evaluates them. */
-export function watchGoals(lab: AnyLab, run: AnyRun, goals: readonly Goal[]): () => readonly Measurement[] {
+export function watchGoals(lab: AnyLab, run: AnySimulation, goals: readonly Goal[]): () => readonly Measurement[] {
   const watches = goals.map((goal) => new GoalTracker(goal))
   const lasting = watches.filter(({ goal }) => goal.for)
   function sampled(time: Millis): void {
@@ -127,7 +119,7 @@ export function watchGoals(lab: AnyLab, run: AnyRun, goals: readonly Goal[]): ()
 }
 
 /** Returns a predicate that tests the condition at the current position. Call it at every sample. */
-export function conditionChecker(lab: AnyLab, run: AnyRun, condition: Condition): () => boolean {
+export function conditionChecker(lab: AnyLab, run: AnySimulation, condition: Condition): () => boolean {
   if ('at' in condition) return () => run.now >= condition.at
   if ('part' in condition) {
     const part = labOf(lab, run.params).partRegistry.names.indexOf(condition.part)
@@ -141,7 +133,7 @@ export function conditionChecker(lab: AnyLab, run: AnyRun, condition: Condition)
  * Advances sample by sample until the condition is met. Returns the previous sample's time, or undefined if it is
  * never met.
  */
-function playUntilMet(lab: AnyLab, run: AnyRun, condition: Condition, until: Millis): Millis | undefined {
+function playUntilMet(lab: AnyLab, run: AnySimulation, condition: Condition, until: Millis): Millis | undefined {
   const found = conditionChecker(lab, run, condition)
   const end = 'at' in condition ? Math.min(condition.at, until) : until
   let before: Millis = 0
@@ -169,7 +161,7 @@ export function runToCondition(
   scenario: Scenario,
   condition: Condition,
   until: Millis,
-): AnyRun | undefined {
+): AnySimulation | undefined {
   const scout = startRun(lab, scenario)
   const before = playUntilMet(lab, scout, condition, until)
   if (before === undefined) return undefined

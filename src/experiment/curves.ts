@@ -6,7 +6,8 @@ import { toInterventions } from '../scenario/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { EarlyEnd, Sweep } from '../scenario/sweep/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
-import { type AnyRun, startRun } from './condition.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
+import { startRun } from './condition.ts'
 import { advanceResumably, type Resumable } from './resumable.ts'
 import { createRunState } from './run-state.ts'
 import { SettlingMonitor } from './settling.ts'
@@ -20,10 +21,10 @@ const MARGIN = 2
 interface Checkpoint {
   /** The seed and parameters. */
   readonly key: string
-  readonly snapshot: ReturnType<AnyRun['snapshot']>
+  readonly snapshot: ReturnType<AnySimulation['snapshot']>
   readonly samples: readonly (readonly number[])[]
   /** A finished run that the next can reuse. In a large system, creating one costs as much as a short run. */
-  spare?: AnyRun | undefined
+  spare?: AnySimulation | undefined
 }
 
 /** Runs are ordered by seed, so a thread needs only its latest checkpoint. It is freed with the sweep. */
@@ -32,7 +33,7 @@ const checkpoints = new WeakMap<Sweep, Checkpoint>()
 const keyOf = ({ params, seed }: Scenario): string => JSON.stringify([seed, params])
 
 /** Returns a new run, or one that is already at the sweep's checkpoint. */
-export function startSweepRun(lab: AnyLab, scenario: Scenario, sweep: Sweep): AnyRun {
+export function startSweepRun(lab: AnyLab, scenario: Scenario, sweep: Sweep): AnySimulation {
   const checkpoint = checkpoints.get(sweep)
   const run = checkpoint?.spare
   if (!run || checkpoint.key !== keyOf(scenario)) return startRun(lab, scenario)
@@ -43,7 +44,7 @@ export function startSweepRun(lab: AnyLab, scenario: Scenario, sweep: Sweep): An
 }
 
 /** Offers a run that is no longer needed to the sweep's next one. */
-export function releaseSweepRun(run: AnyRun, scenario: Scenario, sweep: Sweep): void {
+export function releaseSweepRun(run: AnySimulation, scenario: Scenario, sweep: Sweep): void {
   const checkpoint = checkpoints.get(sweep)
   if (checkpoint?.key === keyOf(scenario)) checkpoint.spare = run
 }
@@ -78,7 +79,7 @@ function watchNormal(
  * Advances a run from `startSweepRun` to `sweep.drawn` and samples its probes. The curves of a run that settles end
  * there. `lab` is the result of `labOf` for the scenario.
  */
-export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, sweep: Sweep, budget?: Budget) {
+export function* recordCurves(lab: AnyLab, run: AnySimulation, scenario: Scenario, sweep: Sweep, budget?: Budget) {
   const { drawn = 0, points = POINTS, sampled: probes = [sweep.probes[0] ?? ''], earlyEnd, sharedUntil } = sweep
   const samples: (readonly number[])[] = []
   const phases: Phase[] = []
@@ -87,7 +88,7 @@ export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, swee
   function* sample(): Resumable<void> {
     yield* advanceResumably(run, nextTime(), budget)
     const { now, params, world } = run
-    samples.push(readers.map((read) => read?.(world, params as never, now) ?? NaN))
+    samples.push(readers.map((read) => read?.(world, params, now) ?? NaN))
   }
 
   if (sharedUntil !== undefined && sharedUntil >= 0 && sharedUntil < drawn) {

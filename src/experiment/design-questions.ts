@@ -47,7 +47,7 @@ export function* askAboutDesign(lab: AnyLab, text: string): Generator<DesignQues
   const measure = (scenario: Scenario): RunOutcome => {
     const run = startRun(lab, scenario)
     run.advance({ time: until, event: Infinity })
-    return toCompared(lab, readOutcome(without, run as never))
+    return toCompared(lab, readOutcome(without, run))
   }
   const scenarios = presets.map((preset) => withDesign(lab, presetScenario(lab, preset), text))
   const outcomes: RunOutcome[] = []

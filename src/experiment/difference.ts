@@ -1,5 +1,4 @@
-import type { Millis } from '../base/units.ts'
-import { formatQuantity } from '../base/units.ts'
+import { formatQuantity, type Millis } from '../base/units.ts'
 import { labOf, SPEC } from '../contract/derive.ts'
 import { DESIGN, type DesignReport, DIFFERS, designOf } from '../contract/design/design-slot.ts'
 import { isTabInactive } from '../contract/display/layout.ts'
@@ -50,8 +49,7 @@ interface PartOccurrence {
 /** The parts of diagrams in which the runs select different alternatives. Equal decisions take different parts there. */
 function findIncomparableParts(lab: AnyLab, a: Scenario, b: Scenario): ReadonlySet<number> {
   const differing = lab.diagrams.filter(({ key, unselected }) => {
-    const selectionOf = ({ params }: Scenario) =>
-      isTabInactive(lab, key, params) || unselected?.(params as never).join()
+    const selectionOf = ({ params }: Scenario) => isTabInactive(lab, key, params) || unselected?.(params).join()
     return unselected && selectionOf(a) !== selectionOf(b)
   })
   return new Set(differing.flatMap(({ key }) => Object.values<number>(lab.partRegistry.parts[key]!)))
@@ -141,7 +139,7 @@ function* firstAnswer(
   if (!(yield* advanceResumably(run, until, { events: Infinity, expired }))) return undefined
   advanceOrThrow(lab, designed, run, { time: until, event: Infinity })
   const view = labOf(lab, designed.params).views?.find(({ key }) => key === DESIGN)
-  const found = (view?.read(run.world, run.params as never, run.now) as DesignReport | undefined)?.difference
+  const found = (view?.read(run.world, run.params, run.now) as DesignReport | undefined)?.difference
   if (!found) return undefined
   const answers = designed === scenario ? [found.yours, found.reference] : [found.reference, found.yours]
   const [a, b] = answers.map((answer) => ({ name: DIFFERS, says: `Decides “${answer}” for ${found.subject}` }))

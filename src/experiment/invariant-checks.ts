@@ -1,6 +1,7 @@
 import type { Invariant } from '../contract/lab.ts'
+import type { Params } from '../contract/param.ts'
 
-export type Check = Invariant<never, unknown>['holds']
+export type Check = Invariant<Params, unknown>['holds']
 
 /**
  * Combines invariant checks into a test for any violation. The first eight get their own call sites so that the JIT

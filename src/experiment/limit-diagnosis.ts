@@ -10,9 +10,7 @@ import { PENDING_EVENT_LIMIT } from '../sim/event-queue.ts'
 import { type ExceededLimit, MAX_EVENTS_PER_INSTANT, MAX_MEMORY } from '../sim/limits.ts'
 import { estimateBytes } from '../sim/memory-estimate.ts'
 import type { Position } from '../sim/model.ts'
-import { Simulation } from '../sim/simulation.ts'
-
-type AnyRun = Simulation<ParamValues, unknown, unknown>
+import { type AnySimulation, Simulation } from '../sim/simulation.ts'
 
 /** Number of events used to estimate a run's growth rate. */
 const PROBE_EVENTS = 5000
@@ -59,7 +57,12 @@ export function* explainExceededLimit(
 }
 
 /** Runs `explainExceededLimit` to completion without yielding. */
-export function explainExceededLimitSync(lab: AnyLab, scenario: Scenario, run: AnyRun, excess: ExceededLimit): string {
+export function explainExceededLimitSync(
+  lab: AnyLab,
+  scenario: Scenario,
+  run: AnySimulation,
+  excess: ExceededLimit,
+): string {
   if (run.halted) return run.halted.message
   const reason = explainExceededLimit(lab, { ...scenario, params: run.params }, excess, run.now, UNBOUNDED)
   for (;;) {
@@ -72,7 +75,7 @@ export function explainExceededLimitSync(lab: AnyLab, scenario: Scenario, run: A
 export class ResourceLimitError extends Error {}
 
 /** Advances a run to a position. Throws `ResourceLimitError` if it exceeds a resource limit. */
-export function advanceOrThrow(lab: AnyLab, scenario: Scenario, run: AnyRun, to: Position): AdvanceResult {
+export function advanceOrThrow(lab: AnyLab, scenario: Scenario, run: AnySimulation, to: Position): AdvanceResult {
   const outcome = run.advance(to)
   if (run.excess !== undefined) throw new ResourceLimitError(explainExceededLimitSync(lab, scenario, run, run.excess))
   return outcome

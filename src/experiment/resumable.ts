@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import type { Budget } from '../sim/budget.ts'
-import type { AnyRun } from './condition.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 /** Work that yields whenever its budget expires. Resume it with `false` to continue, or with `true` to end it early. */
 export type Resumable<Result> = Generator<void, Result, boolean>
@@ -14,7 +14,7 @@ export function runWithinBudget<Result>(work: Resumable<Result>): Result {
 }
 
 /** Advances a run to a time or a resource limit. Returns false if it was ended early. */
-export function* advanceResumably(run: AnyRun, time: Millis, budget?: Budget): Resumable<boolean> {
+export function* advanceResumably(run: AnySimulation, time: Millis, budget?: Budget): Resumable<boolean> {
   while (run.advance({ time, event: Infinity }, budget) === 'behind') if (yield) return false
   return true
 }

@@ -1,9 +1,8 @@
 import { labOf } from '../contract/derive.ts'
 import { DESIGN } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
 import { Digest } from '../sim/digest.ts'
-import type { Simulation } from '../sim/simulation.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 const toPattern = (keys: string): RegExp =>
   new RegExp(`^(?:${keys.replaceAll('.', '\\.').replaceAll('*', '[^.]+').replaceAll(' ', '|')})$`)
@@ -26,8 +25,8 @@ export function listDigestKeys(lab: AnyLab, kind: 'parts' | 'probes'): readonly 
  *
  * Probe values are hashed bit for bit, so probes must use `sim/exact.ts` instead of browser-dependent `Math` functions.
  */
-export function runDigest<Params, World, Event>(baseLab: AnyLab, run: Simulation<Params, World, Event>): string {
-  const lab = labOf(baseLab, run.params as ParamValues)
+export function runDigest(baseLab: AnyLab, run: AnySimulation): string {
+  const lab = labOf(baseLab, run.params)
   const { counts } = run.tally
   const digest = new Digest()
   digest.text(run.eventHash())
@@ -37,7 +36,7 @@ export function runDigest<Params, World, Event>(baseLab: AnyLab, run: Simulation
     if (counts[part] !== 0) digest.list([key, counts[part], run.partHash(part)])
   }
   for (const key of listDigestKeys(lab, 'probes')) {
-    digest.list([key, lab.probes[key]!.read(run.world, run.params as never, run.now)])
+    digest.list([key, lab.probes[key]!.read(run.world, run.params, run.now)])
   }
   return digest.toString()
 }

@@ -3,7 +3,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { requireSystem } from '../contract/system/lab.ts'
 import type { SettlingWatch, Unsettled } from '../contract/system/settling.ts'
-import type { AnyRun } from './condition.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 /** A run is ended only once it has stayed settled for this time, and for this share of the time since its last act. */
 const HOLD = { time: 20_000, share: 0.2 }
@@ -16,12 +16,12 @@ function staysInForce(lab: AnyLab, act: PlannedAct, acts: readonly PlannedAct[])
 
 /** Applies a system's rule of settling to one run. */
 export class SettlingMonitor {
-  readonly #run: AnyRun
-  readonly #watch: SettlingWatch<AnyRun>
+  readonly #run: AnySimulation
+  readonly #watch: SettlingWatch<AnySimulation>
   readonly #lastAct: Millis
   #unsettledAt: Millis = 0
 
-  constructor(lab: AnyLab, acts: readonly PlannedAct[], run: AnyRun) {
+  constructor(lab: AnyLab, acts: readonly PlannedAct[], run: AnySimulation) {
     const isLasting = acts.some((act) => staysInForce(lab, act, acts))
     this.#run = run
     this.#lastAct = acts.at(-1)?.at ?? 0

@@ -70,7 +70,7 @@ export function* measureRunResumably(
   const unfinished = probes.filter((probe, i) => values[i] === UNFINISHED && isTimed(probe))
   const overdue = probes.some((probe) => lab.overdue?.worstCases[probe]) ? countOverdue(lab, run) : 0
   const measurements = measured()
-  const figures = sweep.hasFigures && lab.play && readOutcome(lab.play.without, run as never).figures
+  const figures = sweep.hasFigures && lab.play && readOutcome(lab.play.without, run).figures
   releaseSweepRun(run, scenario, sweep)
   return {
     run: number,

@@ -1,6 +1,6 @@
 import { groupBy } from '../base/group-by.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
+import { getParam, type ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { trackDistance } from '../scenario/controls.ts'
@@ -41,7 +41,7 @@ export function listControls({ acts }: Pick<ActHistory, 'acts'>, episodes: reado
 /** Whether two successive acts of one control moved its slider without a rest between them. */
 export const isSameDrag = (lab: AnyLab, previous: PlannedAct, act: PlannedAct): boolean =>
   [previous, act].every(
-    ({ do: button, set = {} }) => !button && Object.keys(set).every((name) => lab.params[name].kind === 'number'),
+    ({ do: button, set = {} }) => !button && Object.keys(set).every((name) => getParam(lab, name).kind === 'number'),
   ) && act.at - previous.at < REST * playSpeedOf(lab)
 
 /**
@@ -55,7 +55,7 @@ export function findLatestAction(lab: AnyLab, history: ActHistory, episodes: rea
   if (!episode) return []
   if (acts[last]!.do !== undefined || !episode.values) return [last]
   const { extreme, from, last: value, setting } = episode.values
-  const param = lab.params[setting]
+  const param = getParam(lab, setting)
   const all = episode.moves.flatMap((move) => move.acts)
   const beginsRetreat = (index: number, at: number): boolean => {
     const previous = acts[all[at - 1] ?? -1]

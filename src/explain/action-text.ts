@@ -2,7 +2,7 @@ import { capitalize, formatEventTime, formatRoundedDuration } from '../base/unit
 import { describeAct, findButtonLabel, formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import { describeHit, describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Param, ParamValue, ParamValues } from '../contract/param.ts'
+import { getParam, type ParamValue, type ParamValues } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
@@ -103,7 +103,7 @@ function tellWithoutActor(source: ActionSource, uses: ControlUses, episodes: rea
 export function nameControl(source: ActionSource, uses: ControlUses): string {
   const { history, lab } = source
   const [swing] = history.acts[uses[0]!]!.do === undefined ? listSwings(lab, history, uses) : []
-  return swing ? `changing “${qualifiedLabel(lab.params[swing.setting])}”` : `“${nameButton(source, uses[0]!)}”`
+  return swing ? `changing “${qualifiedLabel(getParam(lab, swing.setting))}”` : `“${nameButton(source, uses[0]!)}”`
 }
 
 /** Says which message in flight some acts dropped or delayed, if any. */
@@ -164,7 +164,7 @@ const findToldStart = ({ acts }: ActHistory, { end, moves, start }: Episode): nu
 export function nameButton({ history, lab }: ActionSource, index: number): string {
   const act = history.acts[index]!
   const params = readSettingsBefore(lab, history, index)
-  return findButtonLabel(lab, act, lab.acts[act.do!]?.targetArgs?.(params as never)) ?? describeAct(lab, act, params)
+  return findButtonLabel(lab, act, lab.acts[act.do!]?.targetArgs?.(params)) ?? describeAct(lab, act, params)
 }
 
 /** Tells an episode as far as `uses` go. One that is over is told by its extreme and its length. */
@@ -181,11 +181,13 @@ function tellEpisode(source: ActionSource, episode: Episode, uses: ControlUses):
       swing,
       swing.setting === firstMove?.setting ? firstMove.extreme : undefined,
     )
-    const extreme = formatParamValue(lab.params[swing.setting], swing.extreme)
+    const extreme = formatParamValue(getParam(lab, swing.setting), swing.extreme)
     const hasLength = isOver && swing.setting === episode.control
     const ordered = swing.extreme > swing.from ? 'as much as ' : 'as little as '
     // A slider's named end can reverse its meaning: a lower limit is stricter, but 0 can mean “Off”.
-    const bound = lab.params[swing.setting].valueNames?.[Number(swing.extreme)] ? 'values on the way to ' : ordered
+    const param = getParam(lab, swing.setting)
+    const bound =
+      param.kind === 'number' && param.valueNames?.[Number(swing.extreme)] ? 'values on the way to ' : ordered
     const reached = hasHeld(history, episode) ? extreme : bound + extreme
     return [
       verb,
@@ -219,7 +221,7 @@ const hasHeld = (history: ActHistory, { acts, control, values }: Episode): boole
 /** Whether a slider went out more than once, so that one extreme and one length would misstate its way. */
 function goesBackAndForth({ history, lab }: ActionSource, { acts, values }: Episode, uses: ControlUses): boolean {
   if (!values) return false
-  const distanceTo = (value: ParamValue): number => trackDistance(lab.params[values.setting], values.from, value)
+  const distanceTo = (value: ParamValue): number => trackDistance(getParam(lab, values.setting), values.from, value)
   const way = acts
     .filter((act) => uses.includes(act))
     .flatMap((act) => history.acts[act]!.set?.[values.setting] ?? [])
@@ -233,7 +235,7 @@ function tellSwing(
   { extreme, from, last, setting }: Swing,
   stopover = extreme,
 ): Clause {
-  const param: Param = lab.params[setting]
+  const param = getParam(lab, setting)
   const show = (value: ParamValue): string => formatParamValue(param, value)
   const label = `“${qualifiedLabel(param)}”`
   const out = [...new Set([stopover, extreme])].map(show).join(' and on to ')
@@ -248,7 +250,7 @@ function tellSwing(
 /** Tells all values that some acts gave a setting, from the start of their first episode. */
 function tellRange({ history, lab, params }: ActionSource, first: Episode, uses: ControlUses, when: string): Clause {
   const { from, setting } = first.values!
-  const param: Param = lab.params[setting]
+  const param = getParam(lab, setting)
   const show = (value: ParamValue): string => formatParamValue(param, value)
   const label = `“${qualifiedLabel(param)}”`
   const values = [from, ...uses.flatMap((act) => history.acts[act]!.set?.[setting] ?? [])]

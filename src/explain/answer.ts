@@ -89,7 +89,7 @@ function* replay(named: AnyLab, judged: AnyLab, scenario: Scenario, since: Milli
   function* readAt(time: Millis): Replays<RunOutcome> {
     while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
     if (run.now < time) throw new Error('One of the two runs stopped before the end of the incident.')
-    return readOutcome(judged.play!.without as Without, run as never, active.interceptions?.(run.world))
+    return readOutcome(judged.play!.without as Without, run, active.interceptions?.(run.world))
   }
   const start = since > 0 ? yield* readAt(since) : undefined
   const outcome = yield* readAt(to)
@@ -106,7 +106,7 @@ function* findFirstChange(lab: AnyLab, { from, scenario, to }: ComparedPeriod, k
   let before: number | undefined
   for (let time = from; time < to + step; time += step) {
     while (run.advance({ time: Math.min(time, to), event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
-    const value = read(run.world, run.params as never, run.now)
+    const value = read(run.world, run.params, run.now)
     before ??= value
     if (value !== before) return time - step
   }
@@ -168,7 +168,7 @@ function* choosePair(named: AnyLab, comparison: LabComparison, period: ComparedP
   const main = labOf(named, scenario.params)
   const situation = readSituation(named, scenario, from, to)
   const { keepUntil, removables = [] } = designOf(scenario.params) === '' ? comparison : {}
-  const part = listRemovable(removables, situation.params as never).find(({ applies }) => applies(situation))
+  const part = listRemovable(removables, situation.params).find(({ applies }) => applies(situation))
   const judge = (lab: AnyLab): AnyLab => (period.isOver ? omitMomentaryPrices(lab) : lab)
   const lab = judge(part ? focusOn(main, part) : main)
   const switched = findStrategyChange(main, scenario, to)

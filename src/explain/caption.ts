@@ -9,6 +9,7 @@ import {
 } from '../contract/caption.ts'
 import { describeInterception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import type { Params } from '../contract/param.ts'
 import type { Numbers, RunState } from '../contract/run-state.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { createRunState } from '../experiment/run-state.ts'
@@ -35,7 +36,7 @@ const intercepted = defineCaption(
 )
 
 /** Adds what the user just did to a message. A caption that reports harm stands alone, because it may have another cause. */
-function withInterception(lab: AnyLab, caption: Caption, { untilRead, world }: RunState<never, unknown>): Caption {
+function withInterception(lab: AnyLab, caption: Caption, { untilRead, world }: RunState<Params, unknown>): Caption {
   const latest = lab.interceptions?.(world).at(-1)
   if (!latest) return caption
   const notice = intercepted({
@@ -50,7 +51,7 @@ function withInterception(lab: AnyLab, caption: Caption, { untilRead, world }: R
 function withHiddenTrouble(lab: AnyLab, simulation: AnySimulation, caption: Caption): Caption {
   if (!isCalm(caption)) return caption
   const broken = lab.invariants.find(
-    ({ holds }) => holds(simulation.world, simulation.params as never, simulation.now) === false,
+    ({ holds }) => holds(simulation.world, simulation.params, simulation.now) === false,
   )
   if (broken) return joinCaptions(caption, violated({ invariant: broken.label }, caption.event))
   const overdueRequests = countOverdue(lab, simulation)
@@ -59,11 +60,11 @@ function withHiddenTrouble(lab: AnyLab, simulation: AnySimulation, caption: Capt
 
 /** Returns how things stand, without any news. A sample between two events passes its own time. */
 export const readCondition = (lab: AnyLab, simulation: AnySimulation, now: Millis = simulation.now): Caption =>
-  withHiddenTrouble(lab, simulation, lab.condition(createRunState(lab, simulation, now) as never))
+  withHiddenTrouble(lab, simulation, lab.condition(createRunState(lab, simulation, now)))
 
 /** Returns the sentence for an instant: its news, or else its condition. */
 export function readCaption(lab: AnyLab, simulation: AnySimulation, now: Millis = simulation.now): Caption {
   const run = createRunState(lab, simulation, now)
-  const caption = withHiddenTrouble(lab, simulation, selectCaption(lab, run as never))
+  const caption = withHiddenTrouble(lab, simulation, selectCaption(lab, run))
   return isCalm(caption) ? withInterception(lab, caption, run) : caption
 }

@@ -136,7 +136,7 @@ function describeWithDecisions(lab: AnyLab, entry: JournalEntry, params: ParamVa
       text: `${formatCall(call)} returned ${formatCodeValue(call.result)}`,
     }),
   )
-  return lab.describeEvent(entry.event as never) === undefined ? [...calls, ...cause] : [...cause, ...calls]
+  return lab.describeEvent(entry.event) === undefined ? [...calls, ...cause] : [...cause, ...calls]
 }
 
 /** Describes an event in a causal chain, with the log message of the part that it triggered as a note. */
@@ -147,7 +147,7 @@ function describeCause(lab: AnyLab, entry: JournalEntry, params: ParamValues): C
   const note =
     logged && partMessage(partTextFor(lab, logged.part, params), logged.numbers, formatParams(lab.params, params))
   const tone: Tone = parts.map(({ part }) => texts[part]!.tone).findLast(Boolean) ?? 'plain'
-  const text = lab.describeEvent(entry.event as never) ?? note
+  const text = lab.describeEvent(entry.event) ?? note
   if (text === undefined) return []
   const link = { time: entry.time, event: entry.number, act: false, tone, text }
   return [note === undefined || note === text ? link : { ...link, note }]

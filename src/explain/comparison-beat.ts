@@ -27,7 +27,7 @@ export function* findOtherValues(
 ): Generator<number, ParamValues | undefined> {
   if (!harm) return undefined
   const lab = labOf(named, scenario.params)
-  const run = new SeekableRun<unknown, unknown, unknown>(simulationSetup(lab, scenario), toInterventions(lab, scenario))
+  const run = new SeekableRun(simulationSetup(lab, scenario), toInterventions(lab, scenario))
   while (run.seek(harm.end, SLICE) === 'behind') yield 0
   const history = { acts: scenario.acts, events: harm.actEvents, params: scenario.params }
   return (yield* findDecidingSetting({ budget: SLICE, history, lab, run }, harm))?.set

@@ -1,6 +1,7 @@
 import { type Caption, isCalm } from '../contract/caption.ts'
 import { type Difference, listDifferences } from '../contract/display/differences.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
 import type { Numbers } from '../contract/run-state.ts'
 import { type Figure, figuresOf } from '../contract/without.ts'
 import type { Position } from '../sim/model.ts'
@@ -53,10 +54,10 @@ export const listWeighedFigures = (lab: AnyLab): readonly NamedFigure[] =>
   listFigures(lab).filter(([, { isOfLatest }]) => !isOfLatest)
 
 /** Reads the lab's figures. A duration that has no value yet, such as the time to detect a crash, counts as 0. */
-export const readFigures = (lab: AnyLab, world: unknown, params: unknown, now: number): Numbers =>
+export const readFigures = (lab: AnyLab, world: unknown, params: ParamValues, now: number): Numbers =>
   Object.fromEntries(
     listFigures(lab).map(([key, { read, unit }]) => {
-      const value = read(world, params as never, now)
+      const value = read(world, params, now)
       return [key, unit ? value || 0 : value]
     }),
   )

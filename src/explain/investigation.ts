@@ -135,7 +135,7 @@ function createInquiry(
   { simulation }: Replayed,
   occurrence: Occurrence | undefined,
   caption: Caption | undefined,
-): Inquiry<never, unknown, unknown> {
+): Inquiry<Params, unknown, unknown> {
   const paramsBefore = (event: number) =>
     history.acts
       .slice(0, countActs(history, event - 1))
@@ -145,11 +145,12 @@ function createInquiry(
     present: createRunState(lab, present),
     caption,
     occurrence,
-    paramsAt: ({ event }) => (journal.events.get(event)?.params ?? paramsBefore(event)) as never,
+    paramsAt: ({ event }) => journal.events.get(event)?.params ?? paramsBefore(event),
     findEarlier: (parts, accepts = () => true) =>
       journal.findLast(({ number, time, parts: recorded }) =>
         recorded
           .filter(({ part }) => parts.includes(part))
+          // biome-ignore lint/plugin: The parts that the caller passes determine the names of the values.
           .map((each) => toOccurrence(lab, { ...each, event: number }, time) as never)
           .findLast(accepts),
       ),

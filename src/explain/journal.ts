@@ -1,5 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import type { CodeCall } from '../contract/check.ts'
+import type { ParamValues } from '../contract/param.ts'
 import type { ModelNote, Observer } from '../sim/model.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 
@@ -9,7 +10,7 @@ export interface JournalEntry {
   readonly cause: number
   readonly event: unknown
   /** The settings when the event began. */
-  readonly params: unknown
+  readonly params: ParamValues
   readonly because: number[]
   /** The calls in which a user's class decided something. */
   readonly decisions: CodeCall[]

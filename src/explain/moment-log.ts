@@ -55,7 +55,7 @@ export class MomentLog {
     const severity = severityOf(caption)
     const { number: event, params, world } = this.#simulation
     const position = { time, event }
-    const values = this.figures.map(({ read }) => read(world, params as never, time) || 0)
+    const values = this.figures.map(({ read }) => read(world, params, time) || 0)
     this.readings.push({ position, values, extent: caption.extent, params })
     const previous = this.captions.at(-1)?.caption
     if (previous && severityOf(previous) === severity && (severity === 0 || previous.kind === caption.kind)) return

@@ -1,4 +1,4 @@
-import type { AnyLab } from '../contract/lab.ts'
+import { type AnyLab, getDiagram } from '../contract/lab.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { Drawable } from '../machine/part.ts'
 
@@ -12,7 +12,7 @@ export function leavesState(drawable: Drawable, key: string): boolean {
 export function outerTargets(lab: AnyLab, wanted: string | undefined): readonly (string | undefined)[] {
   return lab.partRegistry.names.map((name: string) => {
     const [diagram = '', key = ''] = name.split('.')
-    const machine: Machine = lab.partRegistry.diagrams[diagram]
+    const machine = getDiagram(lab, diagram) as Machine
     return diagram === wanted && leavesState(machine, key) ? topLevelState(machine.edges[key]!.to) : undefined
   })
 }

@@ -36,6 +36,6 @@ export function observeRoutine(lab: AnyLab, run: AnySimulation): Routine {
     before = counts
     wasCalm = isCalmNow
   }
-  const rising = listToldFigures(lab).filter(({ read }) => read(run.world, run.params as never, run.now) > 0)
+  const rising = listToldFigures(lab).filter(({ read }) => read(run.world, run.params, run.now) > 0)
   return { parts: routine, figures: new Set(rising) }
 }

@@ -21,7 +21,7 @@ export interface StepParts {
 export type ShownParts = (simulation: AnySimulation) => StepParts
 
 function findOverviewDiagram(lab: AnyLab, { world, params, now }: AnySimulation): VisibleDiagram | undefined {
-  const incident = lab.diagrams.find(({ takesOverview }) => takesOverview?.(world, params as never, now))
+  const incident = lab.diagrams.find(({ takesOverview }) => takesOverview?.(world, params, now))
   return incident && lab.main !== DESIGN
     ? { key: incident.key, compact: true }
     : findDefaultDiagram(lab, params as ParamValues)
@@ -62,7 +62,7 @@ export function listStepParts(lab: AnyLab, params: ParamValues, visible: Visible
     diagram,
     drawn: toIndices(names),
     final: toIndices(names.filter(isFinal)),
-    isFollowed: (part, event) => follows?.(params as never, keyOf(lab.partRegistry.names[part]!), event) ?? true,
+    isFollowed: (part, event) => follows?.(params, keyOf(lab.partRegistry.names[part]!), event) ?? true,
   }
 }
 

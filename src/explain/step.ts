@@ -1,13 +1,12 @@
 import { formatNumber } from '../base/units.ts'
 import { formatReason, valuesByName } from '../contract/display/text.ts'
-import type { AnyLab, Diagram } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
+import { type AnyLab, type Diagram, getDiagram } from '../contract/lab.ts'
+import type { Params } from '../contract/param.ts'
 import { formatStepResult, formatStepTitle, type MoveDetails, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Flow } from '../machine/flow.ts'
 import { isNestedTransition, type Machine, topLevelState } from '../machine/machine.ts'
 import type { Drawable } from '../machine/part.ts'
-import type { Sequence } from '../machine/sequence.ts'
 import type { Budget } from '../sim/budget.ts'
 import { deepCopy } from '../sim/copy.ts'
 import type { AnySeekableRun } from '../sim/seekable-run.ts'
@@ -49,7 +48,7 @@ export function* replayThrough(simulation: AnySimulation, event: number, budget:
   return { simulation, before }
 }
 
-const findDiagram = (lab: AnyLab, key: string): Diagram<never, unknown> | undefined =>
+const findDiagram = (lab: AnyLab, key: string): Diagram<Params, unknown> | undefined =>
   lab.diagrams.find((diagram) => diagram.key === key)
 
 /** Describes an arrow that the replayed event took. */
@@ -57,7 +56,7 @@ function describeMove(lab: AnyLab, taken: Taken, { simulation, before }: Replaye
   const { diagram, key } = locate(lab, taken.part)
   const values = valuesByName(lab.partRegistry.texts[taken.part]!, taken.numbers, 0)
   const details = findDiagram(lab, diagram)?.describeMove?.({ ...createRunState(lab, simulation), key, values, before })
-  const reason = details?.reason ?? formatReason(lab, taken.part, taken.numbers, simulation.params as ParamValues)
+  const reason = details?.reason ?? formatReason(lab, taken.part, taken.numbers, simulation.params)
   return { ...taken, ...details, diagram, key, reason }
 }
 
@@ -87,7 +86,7 @@ export function* describeStep(
   const moves = recent.map((taken) => describeMove(lab, taken, replayed))
   const main = pickMain(lab, moves)
   const own = moves.filter(({ actor, diagram }) => actor === main.actor && diagram === main.diagram)
-  const drawable: Drawable = lab.partRegistry.diagrams[main.diagram]
+  const drawable = getDiagram(lab, main.diagram)
   // A chain of states gets the reasons of its main arrow, and of the last that is logged or leaves a state.
   const last = own.findLast(
     (move) => move === main || !lab.partRegistry.texts[move.part]!.quiet || leavesState(drawable, move.key),
@@ -104,7 +103,7 @@ export interface ToldMove {
 
 export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): ToldMove {
   const move = describeMove(lab, taken, replayed)
-  const drawable: Drawable = lab.partRegistry.diagrams[move.diagram]
+  const drawable = getDiagram(lab, move.diagram)
   const step = toStep(lab, move, replayed)
   if (drawable.kind === 'flow') {
     const path = titlePath(drawable as Flow, move.key, step.actor, taken.numbers[0]!)
@@ -149,7 +148,7 @@ function traceStates(
   compact: boolean,
 ): Route {
   const [first] = moves as [DescribedMove]
-  const shown = findDiagram(lab, first.diagram)?.highlight(before, simulation.params as never, simulation.now)
+  const shown = findDiagram(lab, first.diagram)?.highlight(before, simulation.params, simulation.now)
   let state = first.from ?? (shown?.population ? undefined : shown?.current[0])
   const arrows: Route['arrows'][number][] = []
   const states: string[] = []
@@ -185,7 +184,7 @@ function trace(
   compact = false,
 ): Route {
   const { diagram, key } = main
-  const drawable: Machine | Flow | Sequence = lab.partRegistry.diagrams[diagram]
+  const drawable = getDiagram(lab, diagram)
   if (drawable.kind === 'machine') return traceStates(lab, drawable, moves, run, compact)
   const [{ from, to }, ends] =
     drawable.kind === 'flow' ? [drawable.edges[key]!, drawable.nodes] : [drawable.messages[key]!, drawable.participants]

@@ -1,4 +1,5 @@
 import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
 
 /** Splits a part's name into its diagram and its key. */
 export function locate(lab: AnyLab, part: number): { readonly diagram: string; readonly key: string } {
@@ -8,8 +9,8 @@ export function locate(lab: AnyLab, part: number): { readonly diagram: string; r
 }
 
 /** Whether a part belongs to an unselected alternative, whose messages would read as those of the selected one. */
-export function isUnlogged(lab: AnyLab, part: number, params: unknown): boolean {
+export function isUnlogged(lab: AnyLab, part: number, params: ParamValues): boolean {
   const { diagram, key } = locate(lab, part)
   const declared = lab.diagrams.find((each) => each.key === diagram)
-  return declared?.isUnlogged?.(params as never, key) ?? declared?.unselected?.(params as never).includes(key) ?? false
+  return declared?.isUnlogged?.(params, key) ?? declared?.unselected?.(params).includes(key) ?? false
 }

@@ -57,7 +57,7 @@ function toQuestion(recorded: RecordedRun, { event, part, step }: WhyQuery): [Qu
 /** Words unserved requests as “in flight” while none has failed. */
 function markPending({ run: { simulation } }: RecordedRun, harm: Harm): Harm {
   const { failures, pendingText } = harm.figure
-  const isPending = pendingText && failures?.read(simulation.world, simulation.params as never, simulation.now) === 0
+  const isPending = pendingText && failures?.read(simulation.world, simulation.params, simulation.now) === 0
   return isPending ? { ...harm, figure: { ...harm.figure, shortfallText: pendingText } } : harm
 }
 

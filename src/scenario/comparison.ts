@@ -22,9 +22,9 @@ export function readSituation(lab: AnyLab, scenario: Scenario, from: Millis, to:
   const acts = scenario.acts.filter(({ at }) => from <= at && at <= to)
   const times = [from, ...acts.map(({ at }) => at)]
   return {
-    params: paramsAt(lab, scenario, to) as never,
+    params: paramsAt(lab, scenario, to),
     did: (...names) => acts.some((act) => names.includes(act.do ?? '')),
-    had: (test) => times.some((time) => test(paramsAt(lab, scenario, time) as never)),
+    had: (test) => times.some((time) => test(paramsAt(lab, scenario, time))),
   }
 }
 
@@ -66,7 +66,7 @@ function tellLittleHarm(
   if (!first) return undefined
   const { figure, key, value } = first
   const clause = (figure.shortfallText ?? figure.text).replace('{n}', Math.round(value) > 0 ? 'only {n}' : '{n}')
-  const amount = describeAmount(lab, { ...figure, shortfallText: clause }, value, params as never)
+  const amount = describeAmount(lab, { ...figure, shortfallText: clause }, value, params)
   return { kind: 'noGain', text: `Even without ${name}, ${amount}.`, figure: key }
 }
 
@@ -81,7 +81,7 @@ export function findReason(
   { kind }: ComparisonSummary,
   [withIt, withoutIt]: readonly [RunOutcome, RunOutcome],
 ): Reason | undefined {
-  if (kind === 'off' || designOf(situation.params as never) !== '') return undefined
+  if (kind === 'off' || designOf(situation.params) !== '') return undefined
   const evidence = { ...situation, own: withIt.figures, other: withoutIt.figures }
   const price = kind !== 'same' && kind !== 'pending' && explainPrice?.(evidence)
   if (price) return { kind: 'harm', text: price, isPrice: true }

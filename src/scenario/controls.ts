@@ -1,6 +1,7 @@
 // What a lab's declarations say about the slider or button that made an act.
+
 import type { AnyLab } from '../contract/lab.ts'
-import type { Param, ParamValue, ParamValues } from '../contract/param.ts'
+import { getParam, type Param, type ParamValue, type ParamValues } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { log } from '../sim/exact.ts'
@@ -22,7 +23,10 @@ export const argumentsOf = ({ acts }: AnyLab, act: PlannedAct): Readonly<Record<
 export function findMovedSetting({ params }: AnyLab, changes: ParamValues, before: ParamValues): string | undefined {
   const names = Object.keys(changes).filter((name) => Object.hasOwn(params, name))
   const changed = names.filter((name) => changes[name] !== before[name])
-  const impliesOthers = (name: string): boolean => params[name].options?.[String(changes[name])]?.impliedParams
+  const impliesOthers = (name: string): boolean => {
+    const param = params[name]
+    return param?.kind === 'choice' && param.options[String(changes[name])]?.impliedParams !== undefined
+  }
   return changed.find(impliesOthers) ?? changed[0] ?? names[0]
 }
 
@@ -36,13 +40,14 @@ export function trackDistance(param: Param, from: ParamValue, to: ParamValue): n
 }
 
 const healthyValue = ({ params, presets }: AnyLab, name: string): ParamValue =>
-  (presets.find(({ key }) => key === PLAY)?.params as ParamValues | undefined)?.[name] ?? params[name].default
+  (presets.find(({ key }) => key === PLAY)?.params as ParamValues | undefined)?.[name] ??
+  getParam({ params }, name).default
 
 /** Whether a change makes a fault worse. A scenario can start with a fault, which the user then clears. */
 export function isFaultValue(lab: AnyLab, name: string, from: ParamValue, to: ParamValue): boolean {
-  if (lab.params[name].group !== 'faults') return false
-  if (name === lab.dials[1] && lab.params[name].kind === 'number') return to > from
-  const distanceOf = (value: ParamValue) => Math.abs(trackDistance(lab.params[name], healthyValue(lab, name), value))
+  if (getParam(lab, name).group !== 'faults') return false
+  if (name === lab.dials[1] && getParam(lab, name).kind === 'number') return to > from
+  const distanceOf = (value: ParamValue) => Math.abs(trackDistance(getParam(lab, name), healthyValue(lab, name), value))
   return distanceOf(to) > distanceOf(from)
 }
 

@@ -45,7 +45,7 @@ function runInputs(lab: AnyLab, { params, acts }: Scenario): RunInputs<Params> {
   const states = [params]
   for (const update of updates) states.push({ ...states.at(-1), ...update } as Scenario['params'])
   return {
-    ever: (condition) => states.some((state) => condition(state as never)),
+    ever: (condition) => states.some((state) => condition(state)),
     changes: (...names) => updates.some((update) => names.some((name) => name in update)),
     performs: (...names) => acts.some((act) => act.do !== undefined && names.includes(act.do)),
     exceedsDependentLimit: states.some((state) => applyDependentBounds(lab.params, state) !== state),

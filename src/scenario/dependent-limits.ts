@@ -1,6 +1,7 @@
 import type { AnyLab } from '../contract/lab.ts'
 import {
   applyDependentBounds,
+  getParam,
   type NumberParam,
   type Param,
   type Params,
@@ -26,7 +27,7 @@ export function applyDependentLimits(lab: AnyLab, requested: Scenario['params'])
       const from = Number(requested[name])
       const to = Number(params[name])
       const [verb, limit] = to < from ? ['Lowered', 'maximum'] : ['Raised', 'minimum']
-      const causes = dependencies(lab.params, lab.params[name], params).map((cause) => `${cause}=${params[cause]}`)
+      const causes = dependencies(lab.params, getParam(lab, name), params).map((cause) => `${cause}=${params[cause]}`)
       const context = causes.length > 0 ? causes.join(', ') : 'these settings'
       return `${verb} ${name} from ${from} to ${to}, its ${limit} with ${context}.`
     })

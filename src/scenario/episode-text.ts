@@ -1,7 +1,13 @@
 import { capitalize } from '../base/units.ts'
 import { formatParamValue, markerLabel, qualifiedLabel } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { applyDependentBounds, type Param, type ParamValue, type ParamValues } from '../contract/param.ts'
+import {
+  applyDependentBounds,
+  getParam,
+  hasDependentBounds,
+  type ParamValue,
+  type ParamValues,
+} from '../contract/param.ts'
 import { findMovedSetting, trackDistance } from './controls.ts'
 import type { Episode } from './episodes.ts'
 import type { Scenario } from './scenario.ts'
@@ -16,7 +22,7 @@ export function nameEpisode(lab: AnyLab, scenario: Played, episode: Episode): st
     // The name of a user's service keeps its case.
     return lab.acts[control]?.scope === undefined ? capitalize(marker) : marker
   }
-  const param: Param = lab.params[control]
+  const param = getParam(lab, control)
   const selectsStrategy = Object.values(lab.probes).some(({ selectedBy }) => selectedBy === control)
   if (selectsStrategy || (param.kind === 'switch' && param.markers))
     return capitalize(markerLabel(lab, { at: start, set: { [control]: values.extreme } }, scenario.params))
@@ -46,9 +52,9 @@ export function listSwings(lab: AnyLab, played: Played, indices: readonly number
   const moved = findMovedSetting(lab, set, before)
   if (moved === undefined) return []
   const isDeliberate = (name: string): boolean =>
-    lab.params[moved].kind !== 'choice' && set[name] !== before[name] && !lab.params[name].within
+    getParam(lab, moved).kind !== 'choice' && set[name] !== before[name] && !hasDependentBounds(getParam(lab, name))
   return [...new Set([moved, ...Object.keys(set).filter(isDeliberate)])].map((setting) => {
-    const param: Param = lab.params[setting]
+    const param = getParam(lab, setting)
     const from = before[setting] ?? param.default
     const values = indices.flatMap((index) => acts[index]!.set?.[setting] ?? [])
     const reach = (value: ParamValue): number => Math.abs(trackDistance(param, from, value))

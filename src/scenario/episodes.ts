@@ -1,6 +1,13 @@
 import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { applyDependentBounds, type Group, type Param, type ParamValue, type ParamValues } from '../contract/param.ts'
+import {
+  applyDependentBounds,
+  type Group,
+  getParam,
+  hasDependentBounds,
+  type ParamValue,
+  type ParamValues,
+} from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import {
@@ -173,7 +180,7 @@ class EpisodeReader {
       if (name !== setting && other?.values.from === value) this.#end(other, index, changes)
     }
     const value = changes[setting]!
-    const isSlider = this.#lab.params[setting].kind === 'number'
+    const isSlider = getParam(this.#lab, setting).kind === 'number'
     const open = this.#findOpen(setting)
     const dragged = open ?? this.#findJustReturned(setting, index)
     if (isSlider && dragged) this.#drag(dragged, index, value)
@@ -185,7 +192,7 @@ class EpisodeReader {
 
   /** Classifies a value by its progress along the episode's way out: 0 at the start, and 1 at the extreme. */
   #classify({ acts, outCount, peak, values }: SettingDraft, index: number, value: ParamValue): Movement {
-    const param: Param = this.#lab.params[values.setting]
+    const param = getParam(this.#lab, values.setting)
     const way = trackDistance(param, values.from, values.extreme)
     const progress = trackDistance(param, values.from, value) / way
     const isPressed = this.#acts[peak]!.do !== undefined
@@ -250,8 +257,9 @@ class EpisodeReader {
   #leave(setting: string, value: ParamValue): Excursion {
     const { params } = this.#lab
     // Another slider may have pushed this one along.
-    const shown = params[setting].within ? applyDependentBounds(params, this.#params) : this.#params
-    const from = this.#findOpen(setting)?.values.from ?? shown[setting] ?? params[setting].default
+    const param = getParam(this.#lab, setting)
+    const shown = hasDependentBounds(param) ? applyDependentBounds(params, this.#params) : this.#params
+    const from = this.#findOpen(setting)?.values.from ?? shown[setting] ?? param.default
     return { setting, from, extreme: value, last: value }
   }
 
@@ -318,7 +326,7 @@ class EpisodeReader {
     if (button === undefined) {
       const { extreme, from, setting } = values!
       const isFault = isFaultValue(lab, setting, from, extreme)
-      return { ...common, control: setting, kind: 'setting', group: lab.params[setting].group, isFault }
+      return { ...common, control: setting, kind: 'setting', group: getParam(lab, setting).group, isFault }
     }
     const { group } = lab.acts[button]!
     const isFault = group === 'faults' && !isEndingButton(lab, button)

@@ -1,9 +1,10 @@
 // Derives the scenario and the title of a comparison's other run from its value.
+
 import { formatEventTime, type Millis } from '../base/units.ts'
 import type { Removable } from '../contract/comparison.ts'
 import { DESIGN, designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { applyDependentBounds, type ParamValues } from '../contract/param.ts'
+import { applyDependentBounds, getParam, type ParamValues } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
 import type { Without } from '../contract/without.ts'
 import { withoutEpisode } from './episode-edits.ts'
@@ -71,7 +72,7 @@ export const listRemovable = (removables: readonly Removable[], params: ParamVal
  */
 function removeMechanism(lab: AnyLab, scenario: Scenario, from: Millis, time: Millis): Derived {
   const { act, name: nameOf } = lab.play!.without
-  const name = nameOf(paramsAt(lab, scenario, time) as never)
+  const name = nameOf(paramsAt(lab, scenario, time))
   const whole = withoutMechanism(scenario, lab, time)
   const run = { scenario: whole, name, title: `Without ${name}`, lab }
   if (from === 0 || designOf(whole.params) !== designOf(scenario.params)) return run
@@ -80,7 +81,7 @@ function removeMechanism(lab: AnyLab, scenario: Scenario, from: Millis, time: Mi
     paramsAt(lab, { ...each, acts: each.acts.filter(isEarlier) }, from),
   )
   const set = differingFrom(off!, own!)
-  if (Object.keys(set).some((key) => lab.params[key].restarts || lab.params[key].replays)) return run
+  if (Object.keys(set).some((key) => getParam(lab, key).restarts || getParam(lab, key).replays)) return run
   const removal = [...(Object.keys(set).length > 0 ? [{ at: from, set }] : []), ...(act ? [{ at: from, do: act }] : [])]
   const acts = [...scenario.acts.filter(isEarlier), ...removal, ...whole.acts.filter((each) => !isEarlier(each))]
   const title = `${run.title} from ${formatEventTime(from)}`
@@ -98,16 +99,16 @@ function restoreMechanism(lab: AnyLab, scenario: Scenario, time: Millis): Derive
   const { name: nameOf, omittedActs = [], set } = lab.play!.without
   const params = paramsAt(lab, scenario, time)
   const usual = presetScenario(lab, PLAY).params
-  const offered = (lab.play!.off?.(params as never) as { readonly set?: ParamValues } | undefined)?.set
-  const on = offered ?? Object.fromEntries(Object.keys(set(params as never)).map((key) => [key, usual[key]!]))
+  const offered = (lab.play!.off?.(params) as { readonly set?: ParamValues } | undefined)?.set
+  const on = offered ?? Object.fromEntries(Object.keys(set(params)).map((key) => [key, usual[key]!]))
   const acts = scenario.acts.filter((act) => !omittedActs.includes(act.do ?? ''))
   const earlier = Object.entries(differingFrom(scenario.params, params)).filter(([key]) => key in on)
   const withEarlier = { ...on, ...Object.fromEntries(earlier) }
   // The run may have begun with the mechanism off too.
-  const isStillOff = lab.play!.off?.({ ...params, ...withEarlier } as never) !== undefined
+  const isStillOff = lab.play!.off?.({ ...params, ...withEarlier }) !== undefined
   const settings = withPushedSettings(lab, params, isStillOff ? on : withEarlier)
   const restored = withSettings({ ...scenario, acts }, settings)
-  const name = nameOf(paramsAt(lab, restored, time) as never)
+  const name = nameOf(paramsAt(lab, restored, time))
   return { scenario: restored, name, title: `With ${name}` }
 }
 

@@ -26,7 +26,7 @@ export function listButtons(lab: AnyLab): readonly (readonly [act: string, back?
 /** Presses a button, which targets the node or key that `params` select, or the one that a design's diagram follows. */
 export function pressButton(lab: AnyLab, act: string, params: ParamValues): Gesture {
   const followed = lab.main === DESIGN ? lab.designSlot?.actTargets[act] : undefined
-  const target = lab.acts[act]?.targetArgs?.(params as never) ?? followed
+  const target = lab.acts[act]?.targetArgs?.(params) ?? followed
   return target ? { do: act, with: target } : { do: act }
 }
 

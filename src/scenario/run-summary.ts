@@ -1,9 +1,10 @@
 // Says what a scenario contains, without running it.
+
 import { formatEventTime } from '../base/units.ts'
 import { formatList } from '../base/word-list.ts'
 import { formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Param, ParamValue, ParamValues } from '../contract/param.ts'
+import { getParam, type Param, type ParamValue, type ParamValues } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
 import { nameEpisode, type Played } from './episode-text.ts'
 import { type Episode, listEpisodes } from './episodes.ts'
@@ -16,20 +17,20 @@ const WORDS_BEFORE_VALUE: Partial<Record<Param['kind'], string>> = { number: 'at
 
 /** Names a setting with a value, as it reads after "with". */
 export function nameSetting(lab: AnyLab, name: string, value: ParamValue): string {
-  const param: Param = lab.params[name]
+  const param = getParam(lab, name)
   return `“${qualifiedLabel(param)}” ${WORDS_BEFORE_VALUE[param.kind] ?? ''}${formatParamValue(param, value)}`
 }
 
 /** Lists the settings that differ from those of a compared run, and then those that differ from Play's: faults first. */
 export function listUnusualSettings(lab: AnyLab, params: ParamValues, versus: ParamValues = {}): readonly string[] {
   const isCompared = (name: string): boolean => name in versus && versus[name] !== params[name]
-  const rank = (name: string): number => (isCompared(name) ? -1 : Number(lab.params[name].group !== 'faults'))
-  const nameOther = (name: string): string => ` (other run: ${formatParamValue(lab.params[name], versus[name]!)})`
+  const rank = (name: string): number => (isCompared(name) ? -1 : Number(getParam(lab, name).group !== 'faults'))
+  const nameOther = (name: string): string => ` (other run: ${formatParamValue(getParam(lab, name), versus[name]!)})`
   const unusual = differingFrom(presetScenario(lab, PLAY).params, params)
   return Object.keys(params)
     .filter((name) => name in lab.params && (name in unusual || isCompared(name)))
-    .filter((name) => ['number', 'choice', 'switch'].includes(lab.params[name].kind))
-    .filter((name) => lab.params[name].shownWhen?.(params) !== false)
+    .filter((name) => ['number', 'choice', 'switch'].includes(getParam(lab, name).kind))
+    .filter((name) => getParam(lab, name).shownWhen?.(params) !== false)
     .sort((a, b) => rank(a) - rank(b))
     .map((name) => nameSetting(lab, name, params[name]!) + (isCompared(name) ? nameOther(name) : ''))
 }
@@ -39,7 +40,7 @@ function tellEpisode(lab: AnyLab, played: Played, declared: PressWordings, episo
   const [from, until] = [start, end ?? start].map(formatEventTime)
   const when = until === from ? `at ${from}` : `at ${from} (until ${until})`
   if (kind === 'setting' && values) {
-    const param: Param = lab.params[values.setting]
+    const param = getParam(lab, values.setting)
     const value = formatParamValue(param, end === undefined ? values.last : values.extreme)
     return `“${qualifiedLabel(param)}” was ${param.kind === 'switch' ? 'turned' : 'set to'} ${value} ${when}`
   }

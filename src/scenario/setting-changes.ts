@@ -1,7 +1,7 @@
 import type { AnyLab } from '../contract/lab.ts'
 import {
   applyDependentBounds,
-  type Param,
+  getParam,
   type ParamValue,
   type ParamValues,
   paramsImpliedBy,
@@ -19,7 +19,7 @@ export const differingFrom = (values: ParamValues, others: ParamValues): ParamVa
 /** Returns all settings after one has been moved, including those that it implies or limits. */
 export function withSettingAt(lab: AnyLab, values: ParamValues, name: string, value: ParamValue): ParamValues {
   if (values[name] === value) return values
-  const param: Param = lab.params[name]
+  const param = getParam(lab, name)
   const implied = param.kind === 'choice' && paramsImpliedBy(param, String(value), values)
   const change = withImpliedChanges(lab.params, name, value, values)
   return applyDependentBounds(lab.params, { ...values, ...implied, ...change })

@@ -4,7 +4,7 @@ import { formatList } from '../base/word-list.ts'
 import { DESIGN, designOf } from '../contract/design/design-slot.ts'
 import { describeSetting } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { isCode, type ParamValues } from '../contract/param.ts'
+import { getParam, isCode, type ParamValues } from '../contract/param.ts'
 import { differingFrom, withSettingAt } from './setting-changes.ts'
 
 /** Lists the settings that differ, except those without effect, and those that follow from a choice such as a library. */
@@ -12,10 +12,10 @@ export function listDiffering(lab: AnyLab, own: ParamValues, other: ParamValues)
   const names = Object.keys(differingFrom({ ...own, ...other }, own)).filter((name) => Object.hasOwn(lab.params, name))
   const follows = (name: string, choice: string): boolean =>
     name !== choice &&
-    lab.params[choice].kind === 'choice' &&
+    getParam(lab, choice).kind === 'choice' &&
     (withSettingAt(lab, own, choice, other[choice]!)[name] === other[name] ||
       withSettingAt(lab, other, choice, own[choice]!)[name] === own[name])
-  const applies = (name: string): boolean => [own, other].some((run) => lab.params[name].shownWhen?.(run) !== false)
+  const applies = (name: string): boolean => [own, other].some((run) => getParam(lab, name).shownWhen?.(run) !== false)
   const chosen = names.filter((name) => applies(name) && !names.some((choice) => follows(name, choice)))
   return (chosen.length > 0 ? chosen : names).filter((name) => name !== DESIGN)
 }

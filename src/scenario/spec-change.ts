@@ -1,6 +1,6 @@
 import { labOf, SPEC } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { applyDependentBounds, defaults, type Params, type ParamValue } from '../contract/param.ts'
+import { applyDependentBounds, defaults, getParam, type Params, type ParamValue } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
 import { validateActs } from './acts.ts'
@@ -33,7 +33,7 @@ export function changeSpec(scenario: Scenario, next: AnyLab): SpecChange {
   const overrides = Object.entries(scenario.params)
     .filter(([name, value]) => name !== SPEC && value !== before[name]?.default)
     .filter(isSupported)
-    .filter(([name]) => next.params[name].default === before[name]?.default)
+    .filter(([name]) => getParam(next, name).default === before[name]?.default)
   const params = applyDependentBounds(next.params, { ...defaults(next.params), ...Object.fromEntries(overrides) })
 
   const plannedBefore = asSystem(previous)?.plannedActs ?? []

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
+import { getParam, type ParamValues } from '../contract/param.ts'
 import { findSelector } from '../contract/timeline.ts'
 import { listEpisodes } from './episodes.ts'
 import { applyAct } from './run.ts'
@@ -9,10 +9,9 @@ import type { Scenario } from './scenario.ts'
 /** Whether two sets of settings select different algorithms, or differ in which parts of the mechanism are on. */
 function isOtherStrategy(lab: AnyLab, before: ParamValues, after: ParamValues): boolean {
   const { name, set } = lab.play!.without
-  const switches = Object.keys(set(after as never)).filter((key) => lab.params[key].kind !== 'number')
+  const switches = Object.keys(set(after)).filter((key) => getParam(lab, key).kind !== 'number')
   return (
-    name(before as never) !== name(after as never) ||
-    [findSelector(lab) ?? '', ...switches].some((key) => before[key] !== after[key])
+    name(before) !== name(after) || [findSelector(lab) ?? '', ...switches].some((key) => before[key] !== after[key])
   )
 }
 

@@ -7,7 +7,7 @@ import { asSystem } from '../contract/system/lab.ts'
 const NAMED_MISMATCHES = 2
 
 function describeGuessedValues(lab: AnyLab, values: ParamValues): string | undefined {
-  const count = asSystem(lab)?.guesses(values as never).length ?? 0
+  const count = asSystem(lab)?.guesses(values).length ?? 0
   if (count === 0) return undefined
   return `These results rest on ${formatCount(count, 'guessed values')}, so they may not describe your system.`
 }
@@ -37,11 +37,9 @@ const formatGuessWarning = (lab: AnyLab, values: ParamValues): readonly string[]
 export const formatActiveWarnings = (lab: AnyLab, values: ParamValues): readonly string[] => [
   ...(lab.warnings ?? []).flatMap(({ param, text, when }) => {
     const { label, shownWhen } = (lab.params as Params)[param]!
-    if (shownWhen?.(values) === false || !when(values as never)) return []
+    if (shownWhen?.(values) === false || !when(values)) return []
     return [`Warning for “${label}”: ${fillTemplate(text, formatParams(lab.params, values))}`]
   }),
-  ...(asSystem(lab)?.specWarnings?.(values as never) ?? []).map(
-    ({ line, message }) => `Warning on line ${line}: ${message}`,
-  ),
+  ...(asSystem(lab)?.specWarnings?.(values) ?? []).map(({ line, message }) => `Warning on line ${line}: ${message}`),
   ...formatGuessWarning(lab, values),
 ]

@@ -4,7 +4,7 @@ import { PENDING_EVENT_LIMIT } from './event-queue.ts'
 import { MAX_MEMORY } from './limits.ts'
 import { estimateBytes } from './memory-estimate.ts'
 import type { Intervention, Position } from './model.ts'
-import { Simulation, type SimulationSetup, type Snapshot } from './simulation.ts'
+import { type AnySimulation, Simulation, type SimulationSetup, type Snapshot } from './simulation.ts'
 
 /** Initial number of events between checkpoints. It doubles whenever the checkpoints exceed their limits. */
 const SPACING = 4096
@@ -246,4 +246,4 @@ function ownBytes(
 }
 
 /** A seekable run of any model. */
-export type AnySeekableRun = SeekableRun<unknown, unknown, unknown>
+export type AnySeekableRun = SeekableRun<AnySimulation['params'], unknown, unknown>

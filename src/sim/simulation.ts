@@ -342,5 +342,5 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   }
 }
 
-/** A run of any model. */
-export type AnySimulation = Simulation<unknown, unknown, unknown>
+/** A run of any model: its parameters can be read by name, and its world and events are opaque. */
+export type AnySimulation = Simulation<Readonly<Record<string, number | string | boolean>>, unknown, unknown>

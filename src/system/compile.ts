@@ -1,4 +1,5 @@
 import type { CompiledLab } from '../contract/derive.ts'
+import { eraseTypes } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { Derivation } from '../contract/system/lab.ts'
 import { createDiagnostics } from './analysis/captions/diagnostics.ts'
@@ -44,15 +45,20 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     plannedActs: planFaults(spec.faults),
     model: createModel(system),
     partRegistry: system.parts.registry,
-    diagrams: titled.list(createDiagrams(system)),
-    views: createViews(system),
+    ...eraseTypes({
+      diagrams: titled.list(createDiagrams(system)),
+      views: createViews(system),
+      probes: createProbes(system),
+      overdue: createOverdue(system),
+      condition: withGuessNote(spec, createCaption(system)),
+      invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
+      describeEvent: (event: SystemEvent) => describeEvent(system.topology, event),
+    }),
     main: 'status',
     status(world: SystemWorld) {
       const key = shownStatus(world)
       return { key, label: statusMachine.states[key]!.label }
     },
-    probes: createProbes(system),
-    overdue: createOverdue(system),
     faultResponse: (params) => describeFaultResponse(system.planOf(params)),
     loadRemedies: async () => (await import('./analysis/remedies/index.ts')).remedyRules,
     loadWeaknessRules: async (params) =>
@@ -67,14 +73,11 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     dials: [load, `${spec.services.at(-1)!.name}.errorRate`],
     firstSweep: { param: load, probe: source ? 'failed' : 'overdue' },
     sampleInterval: 500,
-    condition: withGuessNote(spec, createCaption(system)),
     diagnostics: createDiagnostics(system),
-    invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
     tracer: new SystemTracer(system),
     exporters: createExporters(system),
     mismatches: findMismatches(spec),
     guesses: (params) => findGuesses(spec, params).map(({ key }) => key),
-    describeEvent: (event: SystemEvent) => describeEvent(system.topology, event),
   }
 }
 

@@ -2,7 +2,7 @@ import { formatNodeNotes } from '../app/diagram/notes.ts'
 import { formatEdgeLabels } from '../app/diagram/source.ts'
 import { listMainSettings } from '../contract/display/layout.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
+import { getParam, type ParamValues } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
 import { simulationSetup, toInterventions } from '../scenario/run.ts'
 import { presetScenario, withSettings } from '../scenario/scenario.ts'
@@ -25,9 +25,12 @@ function listSampledRuns(lab: AnyLab) {
   const play = runs.find(({ key }) => key === PLAY)
   if (!play) return runs
   const listHidden = (params: ParamValues): string =>
-    lab.diagrams.flatMap(({ unselected }) => unselected?.(params as never) ?? []).join()
+    lab.diagrams.flatMap(({ unselected }) => unselected?.(params) ?? []).join()
   const others = listMainSettings(lab, play.scenario.params)
-    .flatMap((name) => Object.keys(lab.params[name].options ?? {}).map((option) => ({ [name]: option })))
+    .flatMap((name) => {
+      const param = getParam(lab, name)
+      return Object.keys(param.kind === 'choice' ? param.options : {}).map((option) => ({ [name]: option }))
+    })
     .map((choice) => ({ ...play, scenario: withSettings(play.scenario, choice) }))
   return [...runs, ...others.filter(({ scenario }) => listHidden(scenario.params) !== listHidden(play.scenario.params))]
 }
@@ -44,7 +47,7 @@ export function sampleTexts(lab: AnyLab): TextSample[] {
         const sample = {
           diagram: diagram.key,
           labels: formatEdgeLabels(lab, diagram, run.params),
-          notes: formatNodeNotes(diagram.highlight(run.world, run.params as never, run.now)),
+          notes: formatNodeNotes(diagram.highlight(run.world, run.params, run.now)),
         }
         samples.set(JSON.stringify(sample), sample)
       }

@@ -3,7 +3,7 @@ import { parseCondition } from '../contract/condition.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { GoalTracker, isWithinGoal, readGoalValue } from '../experiment/condition.ts'
 import type { Position } from '../sim/model.ts'
-import type { Simulation } from '../sim/simulation.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import type { SampleHistory } from './history.ts'
 
 /** A triggered breakpoint and the position at which to pause. */
@@ -19,13 +19,13 @@ const hitAt = (name: string, time: Millis): BreakpointHit => ({ name, to: { time
 /** Evaluates pause conditions during playback. Invalid conditions are ignored. */
 export class Breakpoints {
   readonly #lab: AnyLab
-  readonly #run: Simulation<unknown, unknown, unknown>
+  readonly #run: AnySimulation
   readonly #parts: { readonly name: string; readonly part: number; readonly times: number | undefined }[] = []
   /** A probe condition pauses the run at the first sample that meets it. */
   readonly #goals: { readonly name: string; readonly watch: GoalTracker; held: boolean }[] = []
   readonly #timeBreakpoints: BreakpointHit[] = []
 
-  constructor(lab: AnyLab, run: Simulation<unknown, unknown, unknown>, names: readonly string[]) {
+  constructor(lab: AnyLab, run: AnySimulation, names: readonly string[]) {
     this.#lab = lab
     this.#run = run
     for (const name of names) {

@@ -1,6 +1,6 @@
 import { CODE, isTabInactive } from '../contract/display/layout.ts'
-import type { AnyLab, Diagram, Highlight, View } from '../contract/lab.ts'
-import type { ParamValues, Scoped } from '../contract/param.ts'
+import type { AnyLab, Highlight } from '../contract/lab.ts'
+import { getParam, type Scoped } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { findSelector } from '../contract/timeline.ts'
 import { readOutcome } from '../contract/without.ts'
@@ -11,7 +11,7 @@ import { readCaption } from '../explain/caption.ts'
 import { readProgress } from '../explain/hint/progress.ts'
 import type { RecordedRun } from '../explain/recorded-run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { SeekableRun } from '../sim/seekable-run.ts'
+import type { AnySeekableRun } from '../sim/seekable-run.ts'
 import { listActionMarkers } from './action-markers.ts'
 import type {
   ChartWindow,
@@ -33,7 +33,7 @@ type ScopeFilter = (declaration: Scoped) => boolean
 export interface ActiveRun {
   readonly lab: AnyLab
   readonly scenario: Scenario
-  readonly run: SeekableRun<unknown, unknown, unknown>
+  readonly run: AnySeekableRun
   readonly recorder: Recorder
   readonly shownCaption: ShownCaption
 }
@@ -72,7 +72,7 @@ export function buildFrame(
     scenario: { ...scenario, acts },
     position,
     end: run.end,
-    params: simulation.params as ParamValues,
+    params: simulation.params,
     counts: tally.counts.slice(),
     lastTime: tally.lastTime.slice(),
     lastEvent: tally.lastEvent.slice(),
@@ -82,9 +82,7 @@ export function buildFrame(
     speed,
     ...running.shownCaption.update(caption, simulation, request, done.stop !== undefined),
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
-    ...(without
-      ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world), caption) }
-      : {}),
+    ...(without ? { outcome: readOutcome(without, simulation, lab.interceptions?.(simulation.world), caption) } : {}),
     ...(recorder.experiment && {
       experiment: readProgress(recorder.experiment, (time) => outlineIncident(recorded, time)),
     }),
@@ -109,8 +107,8 @@ export function buildFrame(
 
 function highlightOf({ lab, run }: ActiveRun, isShown: ScopeFilter): Record<string, Highlight> {
   const { world, params, now } = run.simulation
-  const shown = (lab.diagrams as readonly Diagram<never, unknown>[]).filter((d) => isShown(d) || d.key === lab.main)
-  return Object.fromEntries(shown.map(({ key, highlight }) => [key, highlight(world, params as never, now)]))
+  const shown = lab.diagrams.filter((d) => isShown(d) || d.key === lab.main)
+  return Object.fromEntries(shown.map(({ key, highlight }) => [key, highlight(world, params, now)]))
 }
 
 /** Returns the probes whose values and series a frame includes: those of the shown scopes and their charts. */
@@ -121,14 +119,14 @@ const shownProbes = ({ probes, charts }: AnyLab, isShown: ScopeFilter): Readonly
   ])
 
 function viewOf({ lab, run }: ActiveRun, key: string): Pick<Frame, 'view'> {
-  const view = (lab.views as readonly View<never, unknown>[] | undefined)?.find((candidate) => candidate.key === key)
+  const view = lab.views?.find((candidate) => candidate.key === key)
   const { world, params, now } = run.simulation
   if (key === CODE && lab.solutions) {
     const decisions = lab.solutions.map((solution) => [solution.key, solution.decision?.(world)])
     return { view: { key, data: Object.fromEntries(decisions) } }
   }
   if (!view) return {}
-  return { view: { key, data: view.read(world, params as never, now) } }
+  return { view: { key, data: view.read(world, params, now) } }
 }
 
 function detailOf(
@@ -145,7 +143,7 @@ function detailOf(
     flags: listActionMarkers(lab, { acts, params: scenario.params }),
     ...recorder.spans(run.end.time, window.from, window.to),
     // The states of a mechanism that is not selected would contradict the picture.
-    ...(isTabInactive(lab, lab.main ?? '', params as never) && { spans: [] }),
+    ...(isTabInactive(lab, lab.main ?? '', params) && { spans: [] }),
     samples: recorder.history.samples(window, now, world, params, probes),
     ...(recorder.figures && { figures: recorder.figures.samples(window, now, world, params) }),
     ...(recorder.tracks && { tracks: recorder.tracks.read(window, run.end.time) }),
@@ -161,7 +159,7 @@ function firstSamplesOf(
   window: ChartWindow,
 ): Pick<FrameDetail, 'firstSamples'> {
   const { now, world } = run.simulation
-  const params = run.simulation.params as ParamValues
+  const params = run.simulation.params
   const selector = findSelector(lab)
   if (selector === undefined || params[selector] === scenario.params[selector]) return {}
   const selected = new Set(Object.keys(lab.probes).filter((name) => lab.probes[name]!.selectedBy))
@@ -170,7 +168,7 @@ function firstSamplesOf(
       window,
       now,
       world,
-      { ...params, [selector]: scenario.params[selector] },
+      { ...params, [selector]: scenario.params[selector] ?? getParam(lab, selector).default },
       selected,
     ),
   }

@@ -2,7 +2,7 @@ import { countStepsToRound } from '../base/time-ticks.ts'
 import type { Millis } from '../base/units.ts'
 import { type Probe, UNFINISHED } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
+import { getParam, type Params, type ParamValues } from '../contract/param.ts'
 import { listChartedFigures } from '../contract/without.ts'
 import type { ChartWindow, Extremes, Readings, Samples } from './protocol.ts'
 
@@ -18,26 +18,26 @@ const BUCKET_DIGITS = [1, 2, 4, 5]
 
 /** What one column samples: a probe, or one option of a probe that a parameter selects. */
 interface Source {
-  readonly probe: Probe<never, unknown>
+  readonly probe: Probe<Params, unknown>
   readonly selection?: readonly [param: string, option: string]
 }
 
-function listSources(lab: AnyLab, probe: Probe<never, unknown>): readonly Source[] {
+function listSources(lab: AnyLab, probe: Probe<Params, unknown>): readonly Source[] {
   const param: string | undefined = probe.selectedBy
   if (param === undefined) return [{ probe }]
-  return Object.keys(lab.params[param].options).map((option) => ({ probe, selection: [param, option] }))
+  return Object.keys(getParam(lab, param, 'choice').options).map((option) => ({ probe, selection: [param, option] }))
 }
 
 /** The samples of all probes in a run. Row r holds time r × every × stride. */
 export class SampleHistory {
   readonly #names: readonly string[]
-  readonly #probes: readonly Probe<never, unknown>[]
+  readonly #probes: readonly Probe<Params, unknown>[]
   readonly #sources: readonly Source[]
   /** The index of each probe's first column. */
   readonly #firstColumns: readonly number[]
   readonly #every: Millis
   /** The latest settings, and the settings with which each column is read under them. */
-  #settings: { readonly params: unknown; readonly byColumn: readonly unknown[] } | undefined
+  #settings: { readonly params: ParamValues; readonly byColumn: readonly ParamValues[] } | undefined
   #columns: Float64Array[]
   #maxRows = MAX_ROWS
   #stride = 1
@@ -59,7 +59,7 @@ export class SampleHistory {
   }
 
   /** Samples every probe, unless this time was already recorded before a rewind. */
-  record(time: Millis, world: unknown, params: unknown): void {
+  record(time: Millis, world: unknown, params: ParamValues): void {
     const cell = Math.round(time / this.#every)
     if (cell % this.#stride !== 0 || cell / this.#stride !== this.#rows) return
     if (this.#rows === this.#maxRows) {
@@ -70,24 +70,23 @@ export class SampleHistory {
     const settings = this.#settingsByColumn(params)
     this.#sources.forEach(({ probe }, i) => {
       const column = this.#columns[i]
-      if (column) column[this.#rows] = probe.read(world, settings[i] as never, time)
+      if (column) column[this.#rows] = probe.read(world, settings[i] ?? params, time)
     })
     this.#rows += 1
   }
 
-  #settingsByColumn(params: unknown): readonly unknown[] {
+  #settingsByColumn(params: ParamValues): readonly ParamValues[] {
     if (this.#settings === undefined || this.#settings.params !== params) {
-      const select = ({ selection }: Source): unknown =>
-        selection ? { ...(params as ParamValues), [selection[0]]: selection[1] } : params
+      const select = ({ selection }: Source): ParamValues =>
+        selection ? { ...params, [selection[0]]: selection[1] } : params
       this.#settings = { params, byColumn: this.#sources.map(select) }
     }
     return this.#settings.byColumn
   }
 
   /** Returns the samples of a probe, by its index. Those of a selected probe belong to the option in `params`. */
-  #columnOf(probe: number, params: unknown): Float64Array {
-    const isSelected = ({ selection }: Source): boolean =>
-      !selection || (params as ParamValues)[selection[0]] === selection[1]
+  #columnOf(probe: number, params: ParamValues): Float64Array {
+    const isSelected = ({ selection }: Source): boolean => !selection || params[selection[0]] === selection[1]
     let column = this.#firstColumns[probe]!
     while (!isSelected(this.#sources[column]!)) column += 1
     return this.#columns[column]!
@@ -106,7 +105,7 @@ export class SampleHistory {
   intervalBefore(
     time: Millis,
     probe: string,
-    params: unknown,
+    params: ParamValues,
     passes: (value: number) => boolean,
   ): readonly [from: Millis, to: Millis] | undefined {
     const period = this.#every * this.#stride
@@ -130,7 +129,7 @@ export class SampleHistory {
     { from, to, points }: ChartWindow,
     now: Millis,
     world: unknown,
-    params: unknown,
+    params: ParamValues,
     only?: ReadonlySet<string>,
   ): Samples {
     const row = this.#every * this.#stride
@@ -159,7 +158,7 @@ export class SampleHistory {
   }
 
   /** Reads the current probe values without recording them. `only` selects the probes. */
-  read(now: Millis, world: unknown, params: unknown, only?: ReadonlySet<string>): Readings {
+  read(now: Millis, world: unknown, params: ParamValues, only?: ReadonlySet<string>): Readings {
     const levels: Record<string, number> = {}
     const totals: Record<string, number> = {}
     const pending: Record<string, number> = {}
@@ -167,8 +166,8 @@ export class SampleHistory {
       const name = this.#names[p] as string
       if (only?.has(name) === false) return
       const values = kind === 'count' ? totals : levels
-      values[name] = read(world, params as never, now)
-      if (unfinished?.(world, params as never)) pending[name] = UNFINISHED
+      values[name] = read(world, params, now)
+      if (unfinished?.(world, params)) pending[name] = UNFINISHED
     })
     return { levels, pending, totals }
   }

@@ -2,7 +2,8 @@ import type { Millis } from '../base/units.ts'
 import { runsDesign } from '../contract/derive.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import { describeInterception } from '../contract/interception.ts'
-import type { AnyLab, Invariant } from '../contract/lab.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { isSystem } from '../contract/system/lab.ts'
 import { anyFails, type Check } from '../experiment/invariant-checks.ts'
@@ -14,7 +15,7 @@ import type { Flow } from '../machine/flow.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { PartText } from '../machine/part.ts'
 import type { ModelNote, Observer, Position } from '../sim/model.ts'
-import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
+import { type AnySimulation, VALUES_PER_PART } from '../sim/simulation.ts'
 import type { Tally } from '../sim/tally.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
@@ -33,7 +34,7 @@ interface Line {
   readonly part: number
   readonly numbers: readonly number[]
   /** The parameter values when the line was logged. */
-  readonly params: object
+  readonly params: ParamValues
   /** The formatted entry, cached on first use. */
   entry?: LogEntry
 }
@@ -44,7 +45,7 @@ interface Line {
  */
 export class Recorder implements Observer<unknown> {
   readonly #lab: AnyLab
-  readonly #simulation: Simulation<unknown, unknown, unknown>
+  readonly #simulation: AnySimulation
   readonly #getActs: () => readonly PlannedAct[]
   readonly #texts: readonly PartText[]
   /** The top-level target state of each transition of the main machine, by part index. */
@@ -85,11 +86,7 @@ export class Recorder implements Observer<unknown> {
   /** The event of the last breakpoint hit, which must not trigger again on resume. */
   resumedEvent = -1
 
-  constructor(
-    lab: AnyLab,
-    simulation: Simulation<unknown, unknown, unknown>,
-    getActs = (): readonly PlannedAct[] => [],
-  ) {
+  constructor(lab: AnyLab, simulation: AnySimulation, getActs = (): readonly PlannedAct[] => []) {
     this.#lab = lab
     this.#getActs = getActs
     this.#simulation = simulation
@@ -144,8 +141,7 @@ export class Recorder implements Observer<unknown> {
     if (flow !== undefined) this.traffic.add(part, this.#modelEvent)
     if (this.#texts[part]?.quiet) return
     const { now: time, params } = this.#simulation
-    if (!isUnlogged(this.#lab, part, params))
-      this.#addLine({ time, event, part, numbers: [a, b, c, d], params: params as object })
+    if (!isUnlogged(this.#lab, part, params)) this.#addLine({ time, event, part, numbers: [a, b, c, d], params })
     const state = this.#outer[part]
     if (state !== undefined) this.#enter(this.#spans, state)
   }
@@ -182,9 +178,9 @@ export class Recorder implements Observer<unknown> {
     const isAct = acted > this.actEvents.length
     this.tracks?.afterEvent(isAct)
     if (isAct) this.#recordAct()
-    if (!this.#anyFails(world, params as never, now)) return
-    for (const invariant of this.#lab.invariants as readonly Invariant<never, unknown>[]) {
-      if (invariant.holds(world, params as never, now) !== false || this.#broken.has(invariant.key)) continue
+    if (!this.#anyFails(world, params, now)) return
+    for (const invariant of this.#lab.invariants) {
+      if (invariant.holds(world, params, now) !== false || this.#broken.has(invariant.key)) continue
       this.#broken.set(invariant.key, { time: now, event: number })
       this.violation = invariant.key
       this.#simulation.stop()
@@ -249,13 +245,13 @@ export class Recorder implements Observer<unknown> {
     this.experiment?.truncate(position.time)
   }
 
-  invariantStatuses(position: Position, params: unknown): InvariantStatus[] {
+  invariantStatuses(position: Position, params: ParamValues): InvariantStatus[] {
     const { world, now } = this.#simulation
-    return (this.#lab.invariants as readonly Invariant<never, unknown>[]).map((invariant) => {
+    return this.#lab.invariants.map((invariant) => {
       const { key, label } = invariant
       const since = this.#broken.get(key)
       if (since && since.event <= position.event) return { key, label, state: 'broken', since }
-      if (invariant.holds(world, params as never, now) !== undefined) return { key, label, state: 'holds' }
+      if (invariant.holds(world, params, now) !== undefined) return { key, label, state: 'holds' }
       return { key, label, state: 'unchecked', note: invariant.unchecked ?? 'does not apply with these settings' }
     })
   }
@@ -273,10 +269,10 @@ export class Recorder implements Observer<unknown> {
     const text = this.#texts[part] as PartText
     let known = this.#formattedParams.get(params)
     if (!known) {
-      known = formatParams(this.#lab.params, params as never)
+      known = formatParams(this.#lab.params, params)
       this.#formattedParams.set(params, known)
     }
-    const messages = partMessage(partTextFor(this.#lab, part, params as never), numbers, known)
+    const messages = partMessage(partTextFor(this.#lab, part, params), numbers, known)
     return {
       time,
       event,

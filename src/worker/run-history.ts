@@ -1,4 +1,5 @@
 import { markerLabel } from '../contract/display/text.ts'
+import type { ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import type { RunHistory } from '../contract/system/tracing.ts'
 import type { Budget } from '../sim/budget.ts'
@@ -9,7 +10,7 @@ export function createRunHistory(
   { lab, recorder, run }: ActiveRun,
   acts: readonly PlannedAct[],
   budget: Budget,
-): RunHistory<never, unknown, unknown> {
+): RunHistory<ParamValues, unknown, unknown> {
   const { params, position } = run.simulation
   return {
     position,
@@ -19,12 +20,12 @@ export function createRunHistory(
       event: recorder.actEvents[index] as number,
       injected: run.acts[index]?.event,
       settings: Object.keys(act.set ?? {}),
-      label: markerLabel(lab, act, params as never),
+      label: markerLabel(lab, act, params),
     })),
     *replay(from, to, observe) {
       const replay = run.replayFrom(from)
       const first = replay.number
-      const observer = observe(replay as never)
+      const observer = observe(replay)
       replay.observer = observer
       while (replay.advance(to, budget) === 'behind') yield (replay.number - first) / Math.max(1, to.event - first)
       return observer

@@ -171,10 +171,7 @@ export class Session {
     const named = this.#labs.find((candidate) => candidate.id === scenario.lab)
     if (!named) throw new Error(`Unknown lab ${scenario.lab}`)
     const lab = labOf(named, scenario.params)
-    const run = new SeekableRun<unknown, unknown, unknown>(
-      simulationSetup(lab, scenario),
-      toInterventions(lab, scenario),
-    )
+    const run = new SeekableRun(simulationSetup(lab, scenario), toInterventions(lab, scenario))
     const recorder = new Recorder(lab, run.simulation, () => this.#acts)
     run.simulation.observer = recorder
     const shownCaption = new ShownCaption()

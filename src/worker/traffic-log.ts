@@ -54,7 +54,7 @@ export class TrafficLog {
   constructor({ diagrams, partRegistry }: AnyLab, simulation: AnySimulation) {
     this.#simulation = simulation
     for (const { key: diagram, follows } of diagrams) {
-      if (partRegistry.diagrams[diagram].kind !== 'flow') continue
+      if (partRegistry.diagrams[diagram]?.kind !== 'flow') continue
       for (const [key, part] of Object.entries<number>(partRegistry.parts[diagram]!))
         this.#edges.set(part, { key, follows, entries: [] })
     }
@@ -69,7 +69,7 @@ export class TrafficLog {
     const cell = Math.floor(now / GRID)
     const last = entries.at(-1)
     // The simulation counts all kinds of traffic together, so an edge that shows one kind records each occurrence.
-    if (follows ? !follows(params as never, key, modelEvent) : last?.cell === cell) return
+    if (follows ? !follows(params, key, modelEvent) : last?.cell === cell) return
     entries.push({ cell, event, before: follows ? (last?.before ?? -1) + 1 : this.#simulation.countOf(part) - 1 })
     if (entries.length === MAX_ENTRIES)
       edge.entries = entries.filter((_, index) => index % 2 === 0 || index >= MAX_ENTRIES / 2)

@@ -4,6 +4,7 @@ import {
   applyDependentBounds,
   defaults,
   defineParams,
+  getParam,
   type NumberParam,
   roundToGrid,
   validValue,
@@ -151,5 +152,19 @@ describe('parameters with dependent limits', () => {
     expect(applyDependentBounds(params, { period: 7, deadline: 20 })).toEqual({ period: 7, deadline: 6 })
     const fit = { period: 50, deadline: 20 }
     expect(applyDependentBounds(params, fit)).toBe(fit)
+  })
+})
+
+describe('getParam', () => {
+  const lab = { params: { rate: { kind: 'number', label: 'Rate' } } }
+
+  test('returns a declaration, also when its kind is asked for', () => {
+    expect(getParam(lab, 'rate')).toBe(lab.params.rate)
+    expect(getParam(lab, 'rate', 'number')).toBe(lab.params.rate)
+  })
+
+  test('names a parameter that is missing or of another kind', () => {
+    expect(() => getParam(lab, 'rat')).toThrow('no parameter “rat”')
+    expect(() => getParam(lab, 'rate', 'choice')).toThrow('“rate” is not a choice')
   })
 })

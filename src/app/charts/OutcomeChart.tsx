@@ -1,7 +1,7 @@
 import { CartesianGrid, Legend, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts'
 import { formatQuantity } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { NumberParam } from '../../contract/param.ts'
+import { getParam } from '../../contract/param.ts'
 import type { AnyOutcomeCurve } from '../../scenario/sweep/outcomes.ts'
 import { summarizeSeries } from '../../view/spoken/series.ts'
 import { axisLabel, resultChartStyle } from './result-style.ts'
@@ -17,7 +17,7 @@ const share = (value: unknown): string => formatQuantity(Number(value), 'share')
 
 /** The percentage of runs with each outcome, against one parameter. */
 export function OutcomeChart({ curve: { outcomes, param, title }, lab, rows }: OutcomeChartProps) {
-  const { label, unit }: NumberParam = lab.params[param]
+  const { label, unit } = getParam(lab, param, 'number')
   const across = (value: unknown): string => formatQuantity(Number(value), unit)
   const describe = (probe: string): string => {
     const points = rows.map((row) => [Number(row[param]), Number(row[probe])] as const)

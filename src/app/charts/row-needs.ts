@@ -135,7 +135,7 @@ export function measureRows(
     if (row.kind === 'state') return { ...common, ...STRIP_HEIGHT, entries: [] }
     if (row.kind === 'chart') {
       const least = isSystem(props.lab) ? MIN_SYSTEM_HEIGHT : CHART_HEIGHT.min
-      const thresholds = row.chart.marks?.filter(({ value }) => value(props.params as never) !== undefined) ?? []
+      const thresholds = row.chart.marks?.filter(({ value }) => value(props.params) !== undefined) ?? []
       const min = least + HEIGHT_PER_THRESHOLD * thresholds.length
       return { ...common, ...CHART_HEIGHT, min, entries: measureLegend(props, row, shown[row.id]!, samples) }
     }

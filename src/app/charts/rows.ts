@@ -3,7 +3,7 @@ import { DESIGN } from '../../contract/design/design-slot.ts'
 import { isTabInactive, listGainCharts } from '../../contract/display/layout.ts'
 import { formatScope } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { defaults, type ParamValues } from '../../contract/param.ts'
+import { defaults, getParam, type ParamValues } from '../../contract/param.ts'
 import { isSystem } from '../../contract/system/lab.ts'
 import {
   findSelector,
@@ -75,8 +75,7 @@ export interface RowContext {
 
 const ROLES = ['signal', 'response', 'result'] as const
 
-const applies = ({ shownWhen }: Pick<Chart, 'shownWhen'>, params: ParamValues): boolean =>
-  shownWhen?.(params as never) ?? true
+const applies = ({ shownWhen }: Pick<Chart, 'shownWhen'>, params: ParamValues): boolean => shownWhen?.(params) ?? true
 
 /** The charts that apply with the given parameters, which default to the lab's defaults. */
 export const listVisibleCharts = (lab: AnyLab, params: ParamValues = defaults(lab.params)): readonly Chart[] =>
@@ -95,7 +94,7 @@ function resolveRow(
   const common = {
     id,
     key,
-    aside: describeRule?.(params as never) ?? aside,
+    aside: describeRule?.(params) ?? aside,
     role,
     isDetail,
     isMain,
@@ -162,7 +161,8 @@ function withFirstAlgorithm(lab: AnyLab, context: RowContext, row: TimelineRow):
   const { chart } = row
   if (!chart.series.some(({ probe }) => lab.probes[probe]?.selectedBy)) return [row]
   const firstParams = selectFirst(lab, context)
-  const nameIn = (params: ParamValues): string => lab.params[selector].options[String(params[selector])].label
+  const nameIn = (params: ParamValues): string =>
+    getParam(lab, selector, 'choice').options[String(params[selector])]?.label ?? ''
   const first = nameIn(firstParams)
   const selected = nameIn(context.params)
   if (firstParams[selector] === context.params[selector]) return [row]

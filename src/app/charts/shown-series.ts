@@ -44,7 +44,7 @@ function listPairs({ shownWhen, showsAllOf }: Chart, series: readonly Series[], 
   if (showsAllOf !== undefined && own[showsAllOf] !== other[showsAllOf]) return []
   const selected = series.find(({ probe }) => probe === own[showsAllOf ?? ''])
   if (selected) return [{ ...selected, otherProbe: selected.probe }]
-  const appliesToOther = shownWhen?.(other as never) ?? true
+  const appliesToOther = shownWhen?.(other) ?? true
   return series.flatMap((each) =>
     each.probeFor || appliesToOther ? { ...each, otherProbe: each.probeFor?.(other) ?? each.probe } : [],
   )

@@ -78,7 +78,7 @@ export function chartThresholds(
 ): readonly Threshold[] {
   return (chart.marks ?? []).flatMap((mark) => {
     const read = (settings: ParamValues): number | undefined => {
-      const value = mark.value(settings as never)
+      const value = mark.value(settings)
       return Number.isFinite(value) ? value : undefined
     }
     const labelled = [...periods.map((period) => period.values), values].findLast((each) => read(each) !== undefined)

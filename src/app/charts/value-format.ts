@@ -1,11 +1,12 @@
 import { formatNumber, type Millis, type Unit } from '../../base/units.ts'
 import type { Chart, Probe, Series } from '../../contract/chart.ts'
+import type { Params } from '../../contract/param.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import { isCounter } from './counter.ts'
 import { type BarChartData, rateAt } from './rates.ts'
 import { gaugeValueAt } from './samples.ts'
 
-type AnyProbe = Pick<Probe<never, never>, 'unit' | 'kind'>
+type AnyProbe = Pick<Probe<Params, unknown>, 'unit' | 'kind'>
 
 /**
  * The multiplier from a probe's unit to the chart's: 100 for ratios shown as percentages, 0.001 for milliseconds shown

@@ -9,8 +9,8 @@ export const listHiddenEdges = (
   taken: (part: string) => boolean,
   inStep = false,
 ): readonly string[] => [
-  ...(diagram.omits?.(values as never, taken, inStep) ?? []).filter((part) => !taken(part)),
-  ...(diagram.unselected?.(values as never) ?? []),
+  ...(diagram.omits?.(values, taken, inStep) ?? []).filter((part) => !taken(part)),
+  ...(diagram.unselected?.(values) ?? []),
 ]
 
 /** Returns the keys of the transitions to hide at a frame's position in the run. */

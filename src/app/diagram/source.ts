@@ -1,6 +1,6 @@
 import { formatQuantity } from '../../base/units.ts'
 import { PLACEHOLDER } from '../../contract/display/text.ts'
-import type { AnyLab } from '../../contract/lab.ts'
+import { type AnyLab, getDiagram } from '../../contract/lab.ts'
 import type { Param, ParamValues } from '../../contract/param.ts'
 import { isSystem } from '../../contract/system/lab.ts'
 import { type DiagramDefinition, type MermaidOptions, type MermaidSource, toMermaid } from '../../machine/mermaid.ts'
@@ -13,7 +13,7 @@ type Labels = Readonly<Record<string, string>>
 
 /** The machine, flow or sequence that a diagram shows. */
 export const getDiagramDefinition = (lab: AnyLab, diagram: LabDiagram): DiagramDefinition =>
-  lab.partRegistry.diagrams[diagram.key]
+  getDiagram(lab, diagram.key)
 
 /**
  * The name of a diagram's file in `public/drawings`. A derived lab has many copies of each machine, with keys such as
@@ -47,7 +47,7 @@ export function formatEdgeLabels(lab: AnyLab, diagram: LabDiagram, values: Diagr
     return label?.includes('{') ? [[key, withValues(label, lab.params, values)] as const] : []
   })
   // `AnyLab` erases the parameter type, but these values belong to this lab.
-  const overrides: Labels = diagram.labels?.(values as never) ?? {}
+  const overrides: Labels = diagram.labels?.(values) ?? {}
   return { ...Object.fromEntries(filled), ...overrides }
 }
 

@@ -322,7 +322,7 @@ export function summarizeWithout(
 
 /** Tells both values of a figure, as a comparison's table shows them. */
 export const describeValues = (lab: AnyLab, difference: Difference, params: ParamValues): string =>
-  fillTerms(tellCharted(difference), withoutOf(lab).terms?.(params as never))
+  fillTerms(tellCharted(difference), withoutOf(lab).terms?.(params))
 
 /** Tells one difference between runs whose loads can differ, so that a smaller shortfall need not mean more successes. */
 export function describeDifference(lab: AnyLab, { figure, other, own }: Difference, params: ParamValues): string {
@@ -334,5 +334,5 @@ export function describeDifference(lab: AnyLab, { figure, other, own }: Differen
 export function describeAmount(lab: AnyLab, figure: Figure, value: number, params: ParamValues): string {
   const amount = formatFigure(figure, value)
   const told = { ...figure, text: figure.shortfallText ?? figure.text }
-  return fillTerms(fillClause({ figure: told }, Math.round(value), amount), withoutOf(lab).terms?.(params as never))
+  return fillTerms(fillClause({ figure: told }, Math.round(value), amount), withoutOf(lab).terms?.(params))
 }

@@ -8,6 +8,6 @@ const FIRST_COUNT = 2
 export function listFirstMetrics(lab: AnyLab, values: ParamValues): readonly Metric<Params>[] {
   const ranked = lab.play?.metrics.flatMap((name) => lab.metrics.filter(({ probe }) => probe === name)) ?? []
   return [...new Set([...ranked, ...lab.metrics])]
-    .filter(({ shownWhen }) => shownWhen?.(values as never) ?? true)
+    .filter(({ shownWhen }) => shownWhen?.(values) ?? true)
     .slice(0, FIRST_COUNT)
 }

@@ -1,5 +1,5 @@
-import type { Drawable, PartText } from '../../machine/part.ts'
-import type { AnyLab } from '../lab.ts'
+import type { PartText } from '../../machine/part.ts'
+import { type AnyLab, getDiagram } from '../lab.ts'
 import type { NumberParam, Param, ParamValue, ParamValues } from '../param.ts'
 
 /** A number stays near its value, because at its ends it would also move the thresholds that it only bounds. */
@@ -37,14 +37,11 @@ export function listGovernedParts(
 ): readonly string[] {
   const declared = diagram.governs?.[name]
   if (declared) return declared
-  const { partKeys, partText }: Drawable = lab.partRegistry.diagrams[diagram.key]
+  const { partKeys, partText } = getDiagram(lab, diagram.key)
   const draw = (settings: ParamValues) => ({
-    isOverview: lab.layout.overviewDiagram(settings as never) === diagram.key,
-    labels: diagram.labels?.(settings as never) ?? {},
-    hidden: [
-      ...(diagram.omits?.(settings as never, () => false) ?? []),
-      ...(diagram.unselected?.(settings as never) ?? []),
-    ],
+    isOverview: lab.layout.overviewDiagram(settings) === diagram.key,
+    labels: diagram.labels?.(settings) ?? {},
+    hidden: [...(diagram.omits?.(settings, () => false) ?? []), ...(diagram.unselected?.(settings) ?? [])],
   })
   const drawn = draw(values)
   const others = varySetting(lab.params, name, values).map(draw)

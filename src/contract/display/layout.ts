@@ -1,10 +1,9 @@
 import type { Machine } from '../../machine/machine.ts'
-import type { Drawable } from '../../machine/part.ts'
 import type { Chart } from '../chart.ts'
 import { lines, series } from '../declare.ts'
 import { DESIGN } from '../design/design-slot.ts'
-import type { AnyLab, Highlight } from '../lab.ts'
-import type { ParamValue, ParamValues } from '../param.ts'
+import { type AnyLab, getDiagram, type Highlight } from '../lab.ts'
+import { getParam, type ParamValue, type ParamValues } from '../param.ts'
 import { listChartedFigures } from '../without.ts'
 
 /** The key of the Code tab. */
@@ -66,7 +65,7 @@ export function findViewTab(lab: AnyLab, key: string | undefined): ViewTab {
 export const findOverviewTab = (lab: AnyLab): ViewTab => listViewTabs(lab).find(({ kind }) => kind === 'overview')!
 
 export function isTabInactive(lab: AnyLab, key: string, params: ParamValues | undefined): boolean {
-  return params !== undefined && lab.layout.inactive?.[key]?.when(params as never) === true
+  return params !== undefined && lab.layout.inactive?.[key]?.when(params) === true
 }
 
 /** Whether a view has a tab of its own in Play, instead of an entry in the menu. */
@@ -76,21 +75,21 @@ export const hasOwnTab = (lab: AnyLab, { key, kind }: ViewTab): boolean =>
 /** Returns the settings that must change before a view has something to show. */
 export function listActivatingSettings(lab: AnyLab, key: string, params: ParamValues): readonly [string, ParamValue][] {
   const rule = lab.layout.inactive?.[key]
-  if (!rule?.when(params as never)) return []
+  if (!rule?.when(params)) return []
   const isNeeded = ([name, value]: [string, ParamValue]): boolean =>
-    params[name] !== value && lab.params[name].shownWhen?.(params) !== false
+    params[name] !== value && getParam(lab, name).shownWhen?.(params) !== false
   return Object.entries(rule.set as ParamValues).filter(isNeeded)
 }
 
 /** Whether the Overview shows all of a view's diagram, either now or after one choice among the main settings. */
 export function repeatsOverview(lab: AnyLab, { key, kind }: ViewTab, params: ParamValues): boolean {
   if (kind !== 'diagram' || lab.main === DESIGN || lab.layout.exercise?.includes(key)) return false
-  const drawable: Drawable = lab.partRegistry.diagrams[key]
+  const drawable = getDiagram(lab, key)
   if (drawable.kind === 'machine' && Object.values((drawable as Machine).states).some(({ inner }) => inner))
     return false
   const changes = listActivatingSettings(lab, key, params)
   if (changes.some(([name]) => !listMainSettings(lab, params).includes(name))) return false
-  return lab.layout.overviewDiagram({ ...params, ...Object.fromEntries(changes) } as never) === key
+  return lab.layout.overviewDiagram({ ...params, ...Object.fromEntries(changes) }) === key
 }
 
 /** Returns the key of the diagram that a tab shows. The Overview shows the user's design while one runs. */
@@ -104,12 +103,12 @@ export function findTabDiagram(
     return tab.kind === 'diagram' || tab.kind === 'design' || embedsDiagram(lab, tab.key) ? tab.key : undefined
   return lab.main === DESIGN
     ? DESIGN
-    : (findIncidentDiagram(highlights) ?? (params && lab.layout.overviewDiagram(params as never)))
+    : (findIncidentDiagram(highlights) ?? (params && lab.layout.overviewDiagram(params)))
 }
 
 /** Returns the keys of the main settings for these parameter values. */
 export const listMainSettings = ({ layout: { mainSettings } }: AnyLab, values: ParamValues): readonly string[] =>
-  typeof mainSettings === 'function' ? mainSettings(values as never) : mainSettings
+  typeof mainSettings === 'function' ? mainSettings(values) : mainSettings
 
 /** Returns the charts of one of Without's gains: its figure, and the lab's gauge if it has one. */
 export function listGainCharts({ play }: AnyLab, gain: string): readonly Chart[] {

@@ -126,7 +126,7 @@ export function partMessage(
 
 /** Returns a part's text, with the message that applies to these parameters. */
 export function partTextFor({ partMessages, partRegistry }: AnyLab, part: number, params: ParamValues): PartText {
-  const message = partMessages?.[partRegistry.names[part]!]?.(params as never)
+  const message = partMessages?.[partRegistry.names[part]!]?.(params)
   return message === undefined ? partRegistry.texts[part]! : { ...partRegistry.texts[part]!, message }
 }
 
@@ -217,7 +217,7 @@ export function formatMetrics(
     ...formatProbes(mentionedIn(templates, lab.probes), readings),
   }
   return (lab.metrics as readonly Metric<Params>[])
-    .filter(({ shownWhen }) => shownWhen?.(params as never) ?? true)
+    .filter(({ shownWhen }) => shownWhen?.(params) ?? true)
     .map((metric) => {
       const isUnfinished = readings[metric.probe] === UNFINISHED
       const value = isUnfinished && metric.optional ? '–' : (texts[metric.probe] ?? '–')

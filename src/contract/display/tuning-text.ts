@@ -1,5 +1,5 @@
 import type { AnyLab } from '../lab.ts'
-import type { Param, ParamValue } from '../param.ts'
+import { getParam, type ParamValue } from '../param.ts'
 import { formatParamValue, qualifiedLabel } from './text.ts'
 
 /** Returns a label as it reads within a sentence. An initialism such as TTL keeps its capitals. */
@@ -9,7 +9,7 @@ const VERBS: Readonly<Record<string, string>> = { switch: '', number: ' at' }
 
 /** Names a setting with a value, as it reads after "with": "TTL at 6 s". */
 export function describeSetting(lab: AnyLab, name: string, value: ParamValue): string {
-  const param: Param = lab.params[name]
+  const param = getParam(lab, name)
   const isNamed = param.kind === 'number' && param.valueNames?.[Number(value)] !== undefined
   const verb = (isNamed ? undefined : VERBS[param.kind]) ?? ' set to'
   return `${inSentence(qualifiedLabel(param))}${verb} ${formatParamValue(param, value)}`

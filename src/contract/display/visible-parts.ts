@@ -27,7 +27,7 @@ export function listVisibleParts(
   const drawable: Drawable | undefined = lab.partRegistry.diagrams[key]
   const isDrawn = (part: string): boolean =>
     !compact || drawable?.kind !== 'machine' || hasOuterArrow(drawable as Machine, part)
-  const unselected = lab.diagrams.find((diagram) => diagram.key === key)?.unselected?.(params as never) ?? []
+  const unselected = lab.diagrams.find((diagram) => diagram.key === key)?.unselected?.(params) ?? []
   return (drawable?.partKeys ?? [])
     .filter((part) => isDrawn(part) && !unselected.includes(part))
     .map((part) => `${key}.${part}`)
@@ -35,9 +35,7 @@ export function listVisibleParts(
 
 /** Returns the diagram that is stepped when none is on screen. A system has none. */
 export const findDefaultDiagram = (lab: AnyLab, params: ParamValues): VisibleDiagram | undefined =>
-  isSystem(lab)
-    ? undefined
-    : { key: lab.main === DESIGN ? DESIGN : lab.layout.overviewDiagram(params as never), compact: true }
+  isSystem(lab) ? undefined : { key: lab.main === DESIGN ? DESIGN : lab.layout.overviewDiagram(params), compact: true }
 
 function hasOuterArrow(machine: Machine, part: string): boolean {
   const edge = machine.edges[part]

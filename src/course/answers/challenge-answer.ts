@@ -1,7 +1,7 @@
 import type { Challenge } from '../../contract/challenge.ts'
 import { labOf, SPEC, specOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { type ParamValues, validValue } from '../../contract/param.ts'
+import { getParam, type Params, type ParamValues, validValue } from '../../contract/param.ts'
 import { asSystem } from '../../contract/system/lab.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { canGrade, challengeParams, factsOf } from '../model/challenge-params.ts'
@@ -11,7 +11,7 @@ import type { TaskAnswer } from '../model/course-task.ts'
 /** Builds a challenge's scenario for one seed. The challenge's facts override the user's settings. */
 export function challengeScenario(
   lab: AnyLab,
-  challenge: Challenge<never>,
+  challenge: Challenge<Params>,
   params: ParamValues,
   seed = challenge.seeds[0] ?? 1,
 ): Scenario {
@@ -32,7 +32,11 @@ export function acceptsValue(
   if (name === SPEC) return isGraded
   if (Object.hasOwn(starter, name) && value === starter[name]) return true
   const { params } = isGraded ? edited : labOf(base, challenge.fixed as ParamValues)
-  return Object.hasOwn(params, name) && !(name in challenge.fixed) && validValue(params[name], value) !== undefined
+  return (
+    Object.hasOwn(params, name) &&
+    !(name in challenge.fixed) &&
+    validValue(getParam({ params }, name), value) !== undefined
+  )
 }
 
 /** Turns all settings of a run into an answer: those of the controls, and any other that differs from the challenge's. */

@@ -1,7 +1,7 @@
 import { isRecord, tryParseJson } from '../../base/json.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { StepControl } from '../../contract/lesson-step.ts'
-import { MAX_DESIGN_LENGTH, type Param, validValue } from '../../contract/param.ts'
+import { getParam, MAX_DESIGN_LENGTH, type Param, validValue } from '../../contract/param.ts'
 import { validRange } from '../../contract/range.ts'
 import { compressText, decompressText } from '../../scenario/sharing/packing.ts'
 import { toTaskQuery } from '../model/challenge-key.ts'
@@ -28,7 +28,7 @@ export const listTaskControls = (task: CourseTask): readonly StepControl[] =>
 
 /** Returns a control's parameter. Its slider's range also limits typed values, because it is part of the problem. */
 export function getTaskParam(lab: AnyLab, control: StepControl): Param {
-  const param = narrowParam(lab.params[control.param] as Param, control)
+  const param = narrowParam(getParam(lab, control.param), control)
   if (param.kind !== 'number') return param
   const { min, max } = param
   return { ...param, limits: { min, max, step: validRange(param).step, reason: 'the task sets that limit' } }

@@ -3,6 +3,7 @@ import type { Check } from '../../contract/check.ts'
 import { needsOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { getParam } from '../../contract/param.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../scenario/valid-values.ts'
 import type { Position } from '../../sim/model.ts'
@@ -40,10 +41,10 @@ export const endOf = (time: Millis): Position => ({ time, event: LAST_EVENT })
 /** Throws if the answer has a design that needs other settings than the challenge fixes. */
 function buildChallengeScenario({ lab, task, answer }: Attempt<ChallengeTask>, check: Check, seed?: number): Scenario {
   const { fixed = {}, acts = [] } = check
-  const scenario = challengeScenario(lab, { ...task.challenge, fixed: fixed as never, acts }, answer, seed)
+  const scenario = challengeScenario(lab, { ...task.challenge, fixed: fixed, acts }, answer, seed)
   const needs = designOf(answer) === '' ? {} : needsOf(lab, designOf(answer))
   const held = Object.keys(needs).find((name) => name in fixed && needs[name] !== scenario.params[name])
-  if (held) throw new Error(`A design cannot run with this challenge’s “${lab.params[held].label}”.`)
+  if (held) throw new Error(`A design cannot run with this challenge’s “${getParam(lab, held).label}”.`)
   return scenario
 }
 

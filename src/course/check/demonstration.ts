@@ -2,7 +2,8 @@ import type { Millis } from '../../base/units.ts'
 import { labOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { DemonstrationRun } from '../../contract/lesson-step.ts'
-import { type AnyRun, readAllProbes, runToCondition, startRun } from '../../experiment/condition.ts'
+import { readAllProbes, runToCondition, startRun } from '../../experiment/condition.ts'
+import type { AnySimulation } from '../../sim/simulation.ts'
 import type { DemonstrationResult, RunReadings } from '../model/claim.ts'
 import { buildScenario, withBaseline } from '../model/recipe.ts'
 
@@ -10,7 +11,7 @@ import { buildScenario, withBaseline } from '../model/recipe.ts'
 const MAX_PAUSE_TIME: Millis = 3_600_000
 
 /** Reads everything that claims and texts can refer to, at the run's current position. */
-export function takeReadings(named: AnyLab, run: AnyRun): RunReadings {
+export function takeReadings(named: AnyLab, run: AnySimulation): RunReadings {
   const lab = labOf(named, run.params)
   const { counts, lastTime } = run.tally
   const byPart = (read: (part: number) => number): Record<string, number> =>
@@ -21,13 +22,13 @@ export function takeReadings(named: AnyLab, run: AnyRun): RunReadings {
     counts: byPart((part) => counts[part] ?? 0),
     lastTimes: byPart((part) => (counts[part] ? (lastTime[part] ?? NaN) : NaN)),
     states: lab.diagrams.flatMap(({ key, highlight }) =>
-      highlight(run.world, run.params as never, run.now).current.map((state) => `${key}.${state}`),
+      highlight(run.world, run.params, run.now).current.map((state) => `${key}.${state}`),
     ),
   }
 }
 
 /** Returns a run's current position and readings. */
-export const measureRun = (lab: AnyLab, run: AnyRun): DemonstrationResult => ({
+export const measureRun = (lab: AnyLab, run: AnySimulation): DemonstrationResult => ({
   position: run.position,
   here: takeReadings(lab, run),
 })

@@ -25,7 +25,7 @@ function quoteCaption(lab: AnyLab, scenario: Scenario, from: Millis, until: Mill
   const captions = Array.from({ length: CAPTION_SAMPLES }, (_, index) => {
     const time = Math.round(from + ((until - from) * (index + 1)) / CAPTION_SAMPLES)
     run.advance({ time, event: Infinity })
-    return { time, ...selectCaption(lab, createRunState(lab, run) as never) }
+    return { time, ...selectCaption(lab, createRunState(lab, run)) }
   })
   const { time, text } = captions.findLast((caption) => !isCalm(caption)) ?? captions.at(-1)!
   return { position: endOf(time), text: `At ${formatTimestamp(time)}: ${text.replaceAll('**', '')}` }
@@ -74,7 +74,7 @@ export function explainSettingsGoal(attempt: Attempt<ChallengeTask>, result: Che
   const measured = measureRun(lab, run)
   // A challenge's own explanations assume that only its controls were changed.
   const hasOnlyControls = listOtherSettings(task, answer).length === 0
-  const text = hasOnlyControls && task.challenge.explain?.(goal.probe, run.params as never, measured.here.probes)
+  const text = hasOnlyControls && task.challenge.explain?.(goal.probe, run.params, measured.here.probes)
   return text
     ? { position: endOf(time), text: fillResultText(lab, text, measured) }
     : quoteCaption(lab, scenario, from, time)

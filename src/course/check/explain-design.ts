@@ -2,7 +2,8 @@ import { formatQuantity, formatTimestamp, type Millis } from '../../base/units.t
 import { describeBounds, formatMeasurement } from '../../contract/condition.ts'
 import { describeViolatedInvariant } from '../../contract/design/design-slot.ts'
 import type { Goal } from '../../contract/preset.ts'
-import { type AnyRun, isWithinGoal, readProbe, readVerdictValue, startRun } from '../../experiment/condition.ts'
+import { isWithinGoal, readProbe, readVerdictValue, startRun } from '../../experiment/condition.ts'
+import type { AnySimulation } from '../../sim/simulation.ts'
 import { endTimeOf } from '../model/check.ts'
 import { type Explanation, endOf, type Failure } from './attempt.ts'
 import { explainMiss, nameDesignState, replayTo } from './explain-miss.ts'
@@ -58,7 +59,7 @@ function describeMissedGoal({ check, goals, lab, scenario }: CheckResult, cause:
 }
 
 /** Replays a run to the event that missed an expectation. */
-function replayToMiss({ lab, run, scenario }: CheckResult, missed: MissedExpectation): AnyRun {
+function replayToMiss({ lab, run, scenario }: CheckResult, missed: MissedExpectation): AnySimulation {
   const { after, base, expectation, value } = missed
   const { atLeast = -Infinity, measures, probe } = expectation
   // A count that stays too low has no single event to show.

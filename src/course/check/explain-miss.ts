@@ -1,25 +1,27 @@
 import type { Millis } from '../../base/units.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { type AnyRun, runToCondition, startRun } from '../../experiment/condition.ts'
+import { runToCondition, startRun } from '../../experiment/condition.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
+import type { AnySimulation } from '../../sim/simulation.ts'
 import { fillResultText, findMiss } from '../model/claim.ts'
 import { endOf, type Failure } from './attempt.ts'
 import { measureRun } from './demonstration.ts'
 import type { CheckResult } from './run.ts'
 
 /** Repeats the start of a run that has been checked. */
-export function replayTo(lab: AnyLab, scenario: Scenario, time: Millis): AnyRun {
+export function replayTo(lab: AnyLab, scenario: Scenario, time: Millis): AnySimulation {
   const run = startRun(lab, scenario)
   run.advance({ time, event: Infinity })
   return run
 }
 
 /** Returns the label of the learner's top-level state. */
-export function nameDesignState(lab: AnyLab, { world, params, now }: AnyRun): string {
+export function nameDesignState(lab: AnyLab, { world, params, now }: AnySimulation): string {
   const [path = ''] = lab.diagrams.find(({ key }) => key === DESIGN)?.highlight(world, params, now).current ?? []
   const [key = ''] = path.split('.')
-  return lab.partRegistry.diagrams[DESIGN]?.states?.[key]?.label ?? 'Your design'
+  const design = lab.partRegistry.diagrams[DESIGN]
+  return (design?.kind === 'machine' ? design.states[key]?.label : undefined) ?? 'Your design'
 }
 
 /** Explains a failed run with the first of its check's misses that applies. Its moment defaults to `otherwise`. */

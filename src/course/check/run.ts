@@ -5,10 +5,11 @@ import { labOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { isSystem } from '../../contract/system/lab.ts'
-import { type AnyRun, isWithinGoal, readProbe, startRun, watchGoals } from '../../experiment/condition.ts'
+import { isWithinGoal, readProbe, startRun, watchGoals } from '../../experiment/condition.ts'
 import { explainExceededLimitSync, ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { Position } from '../../sim/model.ts'
+import type { AnySimulation } from '../../sim/simulation.ts'
 import { claimHolds } from '../model/claim.ts'
 import { measureRun } from './demonstration.ts'
 
@@ -38,7 +39,7 @@ export interface CheckResult {
   /** The lab with the answer installed. */
   readonly lab: AnyLab
   /** It has ended, or stopped where it failed. */
-  readonly run: AnyRun
+  readonly run: AnySimulation
   readonly passed: boolean
   readonly goals: readonly Measurement[]
   /** The label of an invariant that a design violated. */
@@ -52,21 +53,22 @@ export interface CheckResult {
 }
 
 /** Returns the label of the first invariant that is violated at the current position. */
-export const findViolatedInvariant = (lab: AnyLab, { world, params, now }: AnyRun): string | undefined =>
-  labOf(lab, params).invariants.find(({ holds }) => holds(world, params as never, now) === false)?.label
+export const findViolatedInvariant = (lab: AnyLab, { world, params, now }: AnySimulation): string | undefined =>
+  labOf(lab, params).invariants.find(({ holds }) => holds(world, params, now) === false)?.label
 
 /** Shows every event of a run to a check's judge, and stops the run once the first objection has its text. */
-function watchCalls(run: AnyRun, { createJudge }: Check) {
+function watchCalls(run: AnySimulation, { createJudge }: Check) {
   const judge = createJudge?.()
   const calls: CodeCall[] = []
   let first: RaisedObjection<Objection> | undefined
   const ask = (isEnd: boolean): void => {
-    const what = judge?.({ world: run.world as never, params: run.params as never, now: run.now, calls, isEnd })
+    // biome-ignore lint/plugin: A check's judge is declared for the world of the lab that it checks.
+    const what = judge?.({ world: run.world as never, params: run.params, now: run.now, calls, isEnd })
     // After an error, the decisions are not the code's. Only a call that broke a rule earlier can be the cause.
     const counts = !run.halted || (typeof what === 'object' && what.call !== calls.at(-1))
     if (what !== undefined && counts) first ??= { what, position: run.position }
   }
-  const observer: AnyRun['observer'] = {
+  const observer: AnySimulation['observer'] = {
     onNote(note) {
       // The sandbox passes only plain data.
       if (note.kind === 'call') calls.push({ ...note, ...run.position } as CodeCall)
@@ -91,7 +93,7 @@ function watchCalls(run: AnyRun, { createJudge }: Check) {
 function findMiss(
   lab: AnyLab,
   expectation: Expectation,
-  run: AnyRun,
+  run: AnySimulation,
   advance: (time: Millis) => void,
 ): MissedExpectation | undefined {
   const { from, measures, probe, until } = expectation

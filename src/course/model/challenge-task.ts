@@ -4,7 +4,7 @@ import { describeGoalBriefly } from '../../contract/condition.ts'
 import { labOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { StepControl } from '../../contract/lesson-step.ts'
-import type { ParamValues } from '../../contract/param.ts'
+import { getParam, type Params, type ParamValues } from '../../contract/param.ts'
 import type { Speed } from '../../contract/preset.ts'
 import { isSystem } from '../../contract/system/lab.ts'
 import { challengeTaskKey } from './challenge-key.ts'
@@ -14,7 +14,7 @@ import type { TaskBase } from './course-task.ts'
 /** A challenge in the form of a task. Its answer may also have settings that were changed in Play or in the builder. */
 export interface ChallengeTask extends TaskBase {
   readonly kind: 'challenge'
-  readonly challenge: Challenge<never>
+  readonly challenge: Challenge<Params>
   readonly controls: readonly StepControl[]
   /** The value of each control that an answer leaves out, as one from before that control was added does. */
   readonly defaults: ParamValues
@@ -33,10 +33,10 @@ const MAX_METRICS = 3
 const SPEEDS: readonly Speed[] = [1, 2, 5, 10, 20, 50, 100, 1000]
 const MAX_PLAYBACK: Millis = 30_000
 
-export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): ChallengeTask {
+export function toChallengeTask(base: AnyLab, challenge: Challenge<Params>): ChallengeTask {
   const { goals, until, solution, further = [], controls = Object.keys(solution) } = challenge
   const lab = labOf(base, challenge.fixed as ParamValues)
-  const defaults = Object.fromEntries(controls.map((name) => [name, lab.params[name].default]))
+  const defaults = Object.fromEntries(controls.map((name) => [name, getParam(lab, name).default]))
   const labelOf = (probe: string): string => lab.probes[probe]?.label ?? probe
   const metrics = goals
     .slice(0, MAX_METRICS)
@@ -75,5 +75,5 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
 /** Returns the challenge that has this key as a task. */
 export async function findChallengeTask(lab: AnyLab, taskKey: string): Promise<ChallengeTask | undefined> {
   const challenge = (await lab.loadChallenges()).find(({ key }) => challengeTaskKey(key) === taskKey)
-  return challenge && toChallengeTask(lab, challenge as Challenge<never>)
+  return challenge && toChallengeTask(lab, challenge)
 }

@@ -29,7 +29,7 @@ export const endTimeOf = ({ until, expects }: Pick<Check, 'until' | 'expects'>):
 export const toRecipe = ({ acts = [], fixed, preset }: Check, seed?: number): ScenarioRecipe => ({
   ...(preset !== undefined && { preset }),
   ...(seed !== undefined && { seed }),
-  set: fixed as never,
+  set: fixed ?? {},
   acts,
   keepActs: false,
 })

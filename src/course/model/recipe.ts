@@ -1,7 +1,7 @@
 import { completeParams, withSpecDefaults } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ScenarioRecipe } from '../../contract/lesson-step.ts'
-import type { Params } from '../../contract/param.ts'
+import type { Params, ParamValues } from '../../contract/param.ts'
 import type { Baseline } from '../../contract/preset.ts'
 import { presetScenario, type Scenario, sortActs } from '../../scenario/scenario.ts'
 
@@ -9,7 +9,7 @@ import { presetScenario, type Scenario, sortActs } from '../../scenario/scenario
 export function buildScenario(lab: AnyLab, recipe: ScenarioRecipe): Scenario {
   const preset = presetScenario(lab, recipe.preset)
   const { set, acts = [], keepActs = true, seed = preset.seed } = recipe
-  const params = completeParams(lab, { ...preset.params, ...withSpecDefaults(lab, set as never) })
+  const params = completeParams(lab, { ...preset.params, ...withSpecDefaults(lab, set as ParamValues) })
   return { ...preset, seed, params, acts: sortActs([...(keepActs ? preset.acts : []), ...acts]) }
 }
 

@@ -10,6 +10,7 @@ import type {
 } from '../../contract/lesson-step.ts'
 import {
   applyDependentBounds,
+  getParam,
   type Param,
   type ParamValues,
   paramsImpliedBy,
@@ -49,11 +50,11 @@ export function recipeAfterMove(
   step: Pick<LessonStep, 'scenario' | 'controls' | 'turn'>,
   { set = {}, faults = [] }: LearnerMove,
 ): ScenarioRecipe {
-  if (step.turn?.editsSystem && SPEC in set) return { ...step.scenario, set: { [SPEC]: set[SPEC] } as never }
+  if (step.turn?.editsSystem && SPEC in set) return { ...step.scenario, set: { [SPEC]: set[SPEC] } }
   let values: ParamValues = buildScenario(lab, step.scenario).params
   for (const { param: name } of listStepControls(step)) {
     const value = set[name]
-    const param: Param = lab.params[name]
+    const param = getParam(lab, name)
     if (value === undefined) continue
     const implied = param.kind === 'choice' && paramsImpliedBy(param, String(value), values)
     values = { ...values, ...implied, ...withImpliedChanges(lab.params, name, value, values) }
@@ -61,7 +62,7 @@ export function recipeAfterMove(
   const added = (step.turn?.faults ?? []).flatMap(({ key, acts }) => (faults.includes(key) ? acts : []))
   return {
     ...step.scenario,
-    set: applyDependentBounds(lab.params, values) as never,
+    set: applyDependentBounds(lab.params, values),
     acts: [...(step.scenario.acts ?? []), ...added],
   }
 }

@@ -15,7 +15,7 @@ export function findStepPicture(lab: AnyLab, { picture }: LessonScreen): ViewTab
 export function findStepDiagram(lab: AnyLab, screen: LessonScreen, params: ParamValues): string | undefined {
   if (screen.diagram !== undefined) return screen.diagram || undefined
   const isOverview = !screen.picture || screen.picture === listViewTabs(lab)[0].key
-  return isOverview ? lab.layout.overviewDiagram(params as never) : undefined
+  return isOverview ? lab.layout.overviewDiagram(params) : undefined
 }
 
 /** Returns the metrics that a step shows. */

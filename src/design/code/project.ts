@@ -92,6 +92,8 @@ export interface ProjectOptions<Values> {
 
 const START = 'codeStart'
 
+const isStart = (event: unknown): boolean => (event as { readonly type?: string }).type === START
+
 function wrapModel<World extends HasCode, Values>(
   model: AnyLab['model'],
   project: Project<World, Values>,
@@ -108,10 +110,10 @@ function wrapModel<World extends HasCode, Values>(
     start(ctx) {
       // This event reports an error in the source before any traffic arrives.
       ctx.after(0, { type: START })
-      return Object.assign(model.start(ctx), { code: createCodeRun(source, ctx) })
+      return Object.assign(model.start(ctx) as object, { code: createCodeRun(source, ctx) })
     },
     handle(world: World, event, ctx) {
-      if (event.type === START) project.configure(world, ctx as Context<Values>)
+      if (isStart(event)) project.configure(world, ctx as Context<Values>)
       else model.handle(world, event, ctx)
     },
   }
@@ -173,11 +175,11 @@ function withoutBuiltIn<Values>(lab: AnyLab, options: ProjectOptions<Values>): A
 }
 
 /** Adds a project to a lab. Runs without code are unaffected. */
-export function withProject<Lab extends AnyLab, World extends HasCode, Values>(
-  plain: Lab,
+export function withProject<World extends HasCode, Values>(
+  plain: AnyLab,
   project: Project<World, Values>,
   options: ProjectOptions<Values> = {},
-): Lab {
+): AnyLab {
   const slot: ProjectSlot<AnyLab> = {
     code: createCodeSlot(project.declared.className),
     needs: (options.needs ?? {}) as ParamValues,
@@ -189,11 +191,11 @@ export function withProject<Lab extends AnyLab, World extends HasCode, Values>(
         ...changed,
         project: { ...slot, isRunning: true },
         model: wrapModel(changed.model, project, source),
-        describeEvent: (event) => (event.type === START ? 'Your class was constructed' : changed.describeEvent(event)),
+        describeEvent: (event) => (isStart(event) ? 'Your class was constructed' : changed.describeEvent(event)),
       }
     }),
   }
   // A design slot's variants are copies of `plain`, and they must have the project too.
-  const lab: Lab = Object.assign(plain, { project: slot })
+  const lab: AnyLab = Object.assign(plain, { project: slot })
   return lab
 }

@@ -1,4 +1,5 @@
 import type { AnyLab } from '../../contract/lab.ts'
+import { getParam } from '../../contract/param.ts'
 import { trackDistance } from '../../scenario/controls.ts'
 import { listSwings, readSettingsBefore, type Swing } from '../../scenario/episode-text.ts'
 import { type Episode, TURN } from '../../scenario/episodes.ts'
@@ -32,7 +33,7 @@ export interface Action {
 
 /** Whether a slider's value only corrects an overshoot. On a logarithmic track, a short move can still double a value. */
 function isNearExtreme(lab: AnyLab, { extreme, from, setting }: Swing, value = extreme): boolean {
-  const param = lab.params[setting]
+  const param = getParam(lab, setting)
   const share = trackDistance(param, extreme, value) / trackDistance(param, from, extreme)
   return value === extreme || (Math.abs(share) < TURN && Math.abs(Number(value) / Number(extreme) - 1) < TURN)
 }

@@ -4,7 +4,7 @@ import type { BeatRule, Instant, MechanismBeats, Subject, Wording } from '../../
 import { type Caption, type CaptionTone, hasKind } from '../../contract/caption.ts'
 import { valuesByName } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Params, ParamValues } from '../../contract/param.ts'
+import type { Params } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import { createRunState } from '../../experiment/run-state.ts'
 import { deepCopy } from '../../sim/copy.ts'
@@ -173,7 +173,7 @@ class RuleObserver {
       title,
       text,
       object: object ?? subject.object ?? this.#narration.object,
-      row: findRow(this.#lab, run.params as ParamValues, subject.row ?? 'result'),
+      row: findRow(this.#lab, run.params, subject.row ?? 'result'),
     }
   }
 
@@ -189,6 +189,7 @@ class RuleObserver {
       ...chapter,
       now,
       condition,
+      // biome-ignore lint/plugin: A caption of a kind has the figures that the kind declares.
       shows: ({ kind }) => [caption(), condition()].find((each) => hasKind(each, kind))?.figures as never,
       since: (...parts) => parts.reduce((sum, part) => sum + state.count(part) - counts[part]!, 0),
       follows: (key) => this.#keys.has(key),

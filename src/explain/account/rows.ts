@@ -5,7 +5,7 @@ import { type RowDeclaration, type RowRole, STATE_ROW } from '../../contract/tim
 
 /** Returns the key of the timeline's first row that has this role under these settings, or else that of its result. */
 export function findRow({ charts, play, tracks = [] }: AnyLab, params: ParamValues, role: RowRole): string | undefined {
-  const applies = ({ shownWhen }: Pick<Chart, 'shownWhen'>): boolean => shownWhen?.(params as never) ?? true
+  const applies = ({ shownWhen }: Pick<Chart, 'shownWhen'>): boolean => shownWhen?.(params) ?? true
   const exists = ({ key }: RowDeclaration): boolean =>
     key === STATE_ROW || [...charts, ...tracks].some((each) => each.key === key && applies(each))
   return [role, 'result' as const]

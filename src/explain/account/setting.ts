@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Cause } from '../../contract/account.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
+import { applyDependentBounds, getParam, type ParamValues } from '../../contract/param.ts'
 import { PLAY } from '../../contract/play.ts'
 import { presetScenario } from '../../scenario/scenario.ts'
 import { compare, listWeighedFigures, MAJORITY, type NamedFigure } from '../effect.ts'
@@ -30,7 +30,7 @@ export interface DecidingSetting extends Candidate {
 
 /** Whether a replay can hold a setting of the mechanism at another value. One that restarts the run needs a whole replay. */
 function canVary({ params }: AnyLab, name: string, isWhole: boolean): boolean {
-  const { group, kind, replays, restarts } = params[name]
+  const { group, kind, replays, restarts } = getParam({ params }, name)
   return group === 'mechanism' && ['number', 'choice', 'switch'].includes(kind) && !replays && (isWhole || !restarts)
 }
 
@@ -53,7 +53,7 @@ function readEarlierValues({ history, lab }: Inspected, params: ParamValues): Pa
     ...Object.fromEntries(listChanged(params, history.params).map(withValueOf(history.params))),
   }
   const changedAt = (name: string): number => history.acts.findLastIndex(({ set }) => set?.[name] !== undefined)
-  const names = listChanged(params, earlier).filter((name) => lab.params[name].shownWhen?.(params) !== false)
+  const names = listChanged(params, earlier).filter((name) => getParam(lab, name).shownWhen?.(params) !== false)
   return Object.fromEntries(names.toSorted((a, b) => changedAt(b) - changedAt(a)).map(withValueOf(earlier)))
 }
 
@@ -111,7 +111,7 @@ export function* findDecidingSetting(
   if (designOf(history.params) !== '') return undefined
   const figure = listWeighedFigures(lab).find(([each]) => each === key)!
   const { account, params } = yield* readAccountAt(inspected, explainedAt)
-  const off = lab.play?.off?.(params as never) as Candidate | undefined
+  const off = lab.play?.off?.(params) as Candidate | undefined
   const blamed = [...(account?.causes ?? []).flatMap((each) => (each ? toCandidate(each) : [])), ...(off ? [off] : [])]
   const isWhole = canReplayWhole(position)
   const changes = ({ set }: Candidate): boolean => listChanged(params, set).length > 0

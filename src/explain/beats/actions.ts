@@ -1,7 +1,8 @@
 // Words an incident's actions, from the lab's declarations or else from the labels of its controls.
+
 import type { LabBeats } from '../../contract/beats.ts'
 import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts'
-import type { Param } from '../../contract/param.ts'
+import { getParam } from '../../contract/param.ts'
 import type { Swing } from '../../scenario/episode-text.ts'
 import type { Episode } from '../../scenario/episodes.ts'
 import { findDeclaredWording } from '../../scenario/press-wording.ts'
@@ -31,7 +32,7 @@ function wordPress(source: ActionSource, declared: LabBeats, index: number, isYo
 
 function wordMove({ lab }: ActionSource, { settings }: LabBeats, swing: Swing, isYours: boolean): ActionWording {
   const { extreme, from, last, setting } = swing
-  const param: Param = lab.params[setting]
+  const param = getParam(lab, setting)
   // “Never” can be stored as 0, so a named value is neither “raised” nor “lowered”.
   const isOrdered = param.kind === 'number' && !param.valueNames?.[Number(last)] && !param.valueNames?.[Number(from)]
   const direction = last > from ? 'up' : 'down'
@@ -71,6 +72,9 @@ export function wordActions(
         !swing && kind === 'setting' && acts.at(-1) === lastAct && values!.last === values!.from,
     )
     const usual = actions.find((each) => each.control === control) === action ? wording.meaning : undefined
-    return { ...wording, meaning: reset ? `That also resets “${qualifiedLabel(lab.params[reset.control])}”.` : usual }
+    return {
+      ...wording,
+      meaning: reset ? `That also resets “${qualifiedLabel(getParam(lab, reset.control))}”.` : usual,
+    }
   })
 }

@@ -2,6 +2,7 @@ import { capitalize, type Millis } from '../../base/units.ts'
 import type { BeatRule, Instant } from '../../contract/beats.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import { describeAmount } from '../../contract/display/comparison-text.ts'
+import { getDiagram } from '../../contract/lab.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import type { Figure } from '../../contract/without.ts'
@@ -44,7 +45,7 @@ function listArrowRules(recorded: RecordedRun, actor: string): readonly Rule[] {
   const { main, partRegistry } = recorded.lab
   return partRegistry.names.flatMap((name, part): readonly Rule[] => {
     const [diagram = '', key = ''] = name.split('.')
-    const target = diagram === main && describeTarget(partRegistry.diagrams[diagram], key)
+    const target = diagram === main && describeTarget(getDiagram({ partRegistry }, diagram), key)
     if (!target || findRoutine(recorded).parts.has(part)) return []
     const { label, tone } = partRegistry.texts[part]!
     const title = `${actor} ${target}.`

@@ -25,6 +25,7 @@ export const toNarration = (mechanism: MechanismBeats<Params, unknown>): Narrati
   tellOutcome(run) {
     const { figures, mainKind, tone } = run.condition() as TypedCaption
     const tell = mechanism.outcomes[mainKind] ?? commonOutcomes[mainKind]!
+    // biome-ignore lint/plugin: An outcome is declared for the figures of the kind under which it is listed.
     return { ...tell(figures as never, run), tone }
   },
 })

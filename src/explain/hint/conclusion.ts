@@ -1,5 +1,5 @@
 import type { ExperimentProgress, Observation } from '../../contract/experiment.ts'
-import type { ParamValue, ParamValues } from '../../contract/param.ts'
+import { getParam, type ParamValue, type ParamValues } from '../../contract/param.ts'
 import type { IncidentOutline } from '../account/outline.ts'
 import type { ExperimentLog } from './log.ts'
 
@@ -31,7 +31,7 @@ function describeConfounder(log: ExperimentLog, seen: readonly Observation[]): s
         !belongsTo(log, seen, index, name),
     )
     if (other)
-      return `**${params[other].label}** changed too, so this run does not show what **${params[step.set].label}** did by itself.`
+      return `**${getParam({ params }, other).label}** changed too, so this run does not show what **${getParam({ params }, step.set).label}** did by itself.`
   }
   return undefined
 }
@@ -53,7 +53,7 @@ function listDifferences(
   const pressed = culprit && !isAskedFor(culprit) && lab.acts[culprit]
   const names = Object.keys(lab.params).toSorted((a, b) => Number(b === culprit) - Number(a === culprit))
   const settings = names.flatMap((name) => {
-    const param = lab.params[name]
+    const param = getParam(lab, name)
     const values = new Set(measured.map((params) => params[name]!))
     const isUnchanged = values.size === 1 && values.has(controls.opening[name]!)
     const isHidden = measured.every((params) => param.shownWhen?.(params) === false)

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import { listMainSettings } from '../../contract/display/layout.ts'
 import type { ExperimentGesture, ExperimentStep, SettingGesture } from '../../contract/experiment.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { ParamValues } from '../../contract/param.ts'
+import { getParam, type ParamValues } from '../../contract/param.ts'
 import { PLAY, playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { isEndingButton, isFaultValue } from '../../scenario/controls.ts'
@@ -48,7 +48,7 @@ export class ExperimentControls {
     this.#steps = steps
     this.opening = presetScenario(lab, PLAY).params
     this.params = this.opening
-    const choices = listMainSettings(lab, this.opening).filter((name) => lab.params[name].kind !== 'number')
+    const choices = listMainSettings(lab, this.opening).filter((name) => getParam(lab, name).kind !== 'number')
     const required = new Map<string, SettingGesture>(choices.map((set) => [set, { set, to: this.opening[set]! }]))
     this.#requiredByStep = steps.map((step) => [...('set' in step ? required.set(step.set, step) : required).values()])
   }
@@ -114,8 +114,9 @@ export class ExperimentControls {
     const acts = this.#acts.slice(0, this.#acted)
     for (const { control: set, end = -Infinity, peak } of listEpisodes(lab, { params: this.opening, acts })) {
       const to = Number(acts[peak]!.set?.[set])
-      const { group, unit } = lab.params[set] ?? {}
-      if (group === 'mechanism' && unit === 'ms' && to > Number(this.params[set]) && end + to > time) return set
+      const param = lab.params[set]
+      const isTimer = param?.group === 'mechanism' && param.kind === 'number' && param.unit === 'ms'
+      if (isTimer && to > Number(this.params[set]) && end + to > time) return set
     }
     return undefined
   }
@@ -228,7 +229,7 @@ export class ExperimentControls {
     const settings = this.changed.filter((name) => {
       const from = this.opening[name]!
       const to = this.params[name]!
-      if (or.includes(name)) return this.#lab.params[name].group === 'mechanism' || to > from
+      if (or.includes(name)) return getParam(this.#lab, name).group === 'mechanism' || to > from
       return acceptsFaults && isFaultValue(this.#lab, name, from, to)
     })
     const presses = this.#presses.filter(

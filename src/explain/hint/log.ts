@@ -1,17 +1,15 @@
 import type { Millis } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { ParamValues } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { figuresOf } from '../../contract/without.ts'
 import { REST } from '../../scenario/episodes.ts'
 import { simulationSetup, toInterventions } from '../../scenario/run.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { Simulation } from '../../sim/simulation.ts'
+import { type AnySimulation, Simulation } from '../../sim/simulation.ts'
 import { ExperimentControls, type StepStanding } from './controls.ts'
 
-type AnySimulation = Simulation<unknown, unknown, unknown>
 type Reader = Observation['value']
 
 /** With the opening settings, most steps end within this much playback at Play's speed. */
@@ -71,12 +69,12 @@ export interface ExperimentStatus extends StepStanding, Pick<Entry, 'seen'> {
 function createReaders(lab: AnyLab, run: AnySimulation): ReadonlyMap<string, (time: Millis) => number> {
   const readers = new Map<string, (time: Millis) => number>()
   for (const [name, { read }] of Object.entries(lab.probes))
-    readers.set(name, (time) => read(run.world, run.params as never, time))
+    readers.set(name, (time) => read(run.world, run.params, time))
   for (const [name, { unfinished }] of Object.entries(lab.probes))
-    if (unfinished) readers.set(`unfinished.${name}`, () => Number(unfinished(run.world, run.params as never)))
+    if (unfinished) readers.set(`unfinished.${name}`, () => Number(unfinished(run.world, run.params)))
   const { without } = lab.play!
   for (const [name, { read }] of Object.entries({ ...figuresOf(without), ...without.causes }))
-    readers.set(`without.${name}`, (time) => read(run.world, run.params as never, time))
+    readers.set(`without.${name}`, (time) => read(run.world, run.params, time))
   for (const [part, name] of lab.partRegistry.names.entries()) readers.set(name, () => run.tally.counts[part]!)
   return readers
 }
@@ -130,7 +128,7 @@ export class ExperimentLog {
 
   /** The controls at the run's position. */
   get controls(): ExperimentControls {
-    return this.#controls.update(this.#run.params as ParamValues, this.#getActs(), this.#run.acted)
+    return this.#controls.update(this.#run.params, this.#getActs(), this.#run.acted)
   }
 
   get now(): Millis {
@@ -276,7 +274,7 @@ export class ExperimentLog {
 /** Starts another run of a log's lab, with a log of its own. */
 export function startReplay({ experiment, lab }: Pick<ExperimentLog, 'experiment' | 'lab'>, scenario: Scenario) {
   const run = new Simulation(simulationSetup(lab, scenario))
-  const log = new ExperimentLog(lab, experiment, run as never, () => scenario.acts)
+  const log = new ExperimentLog(lab, experiment, run, () => scenario.acts)
   run.observer = log
   run.plan(toInterventions(lab, scenario))
   return [run, log] as const

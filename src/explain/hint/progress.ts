@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { ExperimentGesture, ExperimentProgress, SettingGesture } from '../../contract/experiment.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { type ParamValue, type ParamValues, withDependentBounds } from '../../contract/param.ts'
+import { getParam, type ParamValue, type ParamValues, withDependentBounds } from '../../contract/param.ts'
 import { PLAY, playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { pressButton } from '../../scenario/play-faults.ts'
@@ -29,7 +29,7 @@ function rehearse(original: ExperimentLog, last: number, name: string, value: Pa
   const play = presetScenario(lab, PLAY)
   const acts: PlannedAct[] = []
   const structural = experiment.steps.flatMap((step) =>
-    'set' in step && lab.params[step.set].restarts ? [[step.set, step.to] as const] : [],
+    'set' in step && getParam(lab, step.set).restarts ? [[step.set, step.to] as const] : [],
   )
   const scenario = { ...play, params: { ...play.params, ...Object.fromEntries(structural), [name]: value }, acts }
   const [run, log] = startReplay(original, scenario)
@@ -60,7 +60,7 @@ function findStall(log: ExperimentLog, step: number, name: string): number {
 
 function isReachable(lab: AnyLab, { set, to }: SettingGesture, params: ParamValues): boolean {
   if (typeof to !== 'number') return true
-  const { min, max } = withDependentBounds(lab.params[set], params)
+  const { min, max } = withDependentBounds(getParam(lab, set), params)
   return to >= min && to <= max
 }
 

@@ -6,6 +6,7 @@ import { sliderStops } from '../../contract/display/slider-stops.ts'
 import { listButtonActs } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import {
+  getParam,
   type Param,
   type ParamValue,
   type ParamValues,
@@ -59,10 +60,11 @@ export function repeatsFault({ lab, past }: Present, plan: Plan): boolean {
 
 /** Sets a control to each of the values, if it is on screen and can change during a run. */
 function listChanges({ lab, params }: Present, name: string, values: readonly ParamValue[]): readonly Gesture[] {
-  const param: Param = lab.params[name]
+  const param = getParam(lab, name)
   if (param.shownWhen?.(params) === false) return []
   const fixed = runsDesign(lab) ? needsOf(lab, designOf(params)) : {}
-  const isLive = (key: string): boolean => !lab.params[key].restarts && !lab.params[key].replays && !(key in fixed)
+  const isLive = (key: string): boolean =>
+    !getParam(lab, key).restarts && !getParam(lab, key).replays && !(key in fixed)
   return values.flatMap((value) => {
     const implied = param.kind === 'choice' ? paramsImpliedBy(param, String(value), params) : {}
     const set = { ...withImpliedChanges(lab.params, name, value, params), ...implied }
@@ -72,7 +74,7 @@ function listChanges({ lab, params }: Present, name: string, values: readonly Pa
 
 /** Moves a slider to each end, or selects each other option. */
 function listExtremes(present: Present, name: string): readonly Gesture[] {
-  const param: Param = present.lab.params[name]
+  const param = getParam(present.lab, name)
   if (param.kind === 'switch') return listChanges(present, name, [true, false])
   if (param.kind === 'choice') return listChanges(present, name, Object.keys(param.options))
   if (param.kind !== 'number') return []
@@ -83,14 +85,14 @@ function listExtremes(present: Present, name: string): readonly Gesture[] {
 /** Returns settings to their values at Play's opening. */
 function listResets(present: Present, names: readonly string[]): readonly Gesture[] {
   const opening = presetScenario(present.lab, PLAY).params
-  return names.flatMap((name) => listChanges(present, name, [opening[name] ?? present.lab.params[name].default]))
+  return names.flatMap((name) => listChanges(present, name, [opening[name] ?? getParam(present.lab, name).default]))
 }
 
 /** Ends each fault that is present, the latest first, and returns the load to normal. */
 function listEndings(present: Present): readonly Gesture[] {
   const { episodes, lab, past } = present
   const buttons = episodes.flatMap(({ end, peak }) => (end === undefined && endOf(lab, past[peak]!, {})) || [])
-  const faultSettings = Object.keys(lab.params).filter((name) => lab.params[name].group === 'faults')
+  const faultSettings = Object.keys(lab.params).filter((name) => getParam(lab, name).group === 'faults')
   const endings = [...buttons.toReversed(), ...listResets(present, [...lab.dials.toReversed(), ...faultSettings])]
   return [...new Map(endings.map((ending) => [JSON.stringify(ending), ending])).values()]
 }
@@ -163,7 +165,7 @@ export function* listFurtherPlans(present: Present): Generator<Plan> {
   const main = listMainSettings(lab, params)
   const others = Object.keys(lab.params)
     .filter((name) => !main.includes(name) && !lab.dials.includes(name))
-    .sort((a, b) => rankOf(lab.params[a]) - rankOf(lab.params[b]))
+    .sort((a, b) => rankOf(getParam(lab, a)) - rankOf(getParam(lab, b)))
   const changesOf = (names: readonly string[]): readonly Gesture[] => [
     ...listResets(present, names),
     ...names.flatMap((name) => listExtremes(present, name)),

@@ -9,10 +9,10 @@ import { listEpisodes } from '../../scenario/episodes.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../../scenario/run.ts'
 import { isTunable, presetScenario, withAct, withDesign } from '../../scenario/scenario.ts'
 import type { Budget } from '../../sim/budget.ts'
-import { Simulation } from '../../sim/simulation.ts'
+import { type AnySimulation, Simulation } from '../../sim/simulation.ts'
 import type { RecordedRun } from '../recorded-run.ts'
 import { aim, listFaultPlans, listFurtherPlans, listSlowPlans, type Plan, type Present, repeatsFault } from './plans.ts'
-import { type AnySimulation, type Arrivals, staysVisible, watchTarget } from './target.ts'
+import { type Arrivals, staysVisible, watchTarget } from './target.ts'
 import { ACT_GRID, describeRecipe } from './text.ts'
 import type { Arrival, Recipe, RecipeQuestion, RecipeTarget } from './types.ts'
 
@@ -68,7 +68,7 @@ class PlanTrials {
     const { simulation } = run
     const past = history.acts.slice(0, simulation.acted)
     const episodes = listEpisodes(lab, { params: history.params, acts: past })
-    this.present = { lab, params: simulation.params as ParamValues, past, episodes }
+    this.present = { lab, params: simulation.params, past, episodes }
     this.#question = question
     this.#budget = budget
     this.#allowance.slices *= question.effort ?? 1
@@ -144,7 +144,7 @@ function* findScenario({ lab, params }: Present, target: RecipeTarget, budget: B
   for (const preset of lab.presets.toSorted((a, b) => promises(b) - promises(a))) {
     const scenario = withDesign(lab, presetScenario(lab, preset.key), designOf(params))
     if (isSpent(allowance) || !staysVisible(lab, target, params, scenario.params)) continue
-    const simulation = new Simulation<unknown, unknown, unknown>(simulationSetup(lab, scenario))
+    const simulation = new Simulation(simulationSetup(lab, scenario))
     simulation.plan(toInterventions(lab, scenario))
     const arrivals = watchTarget(lab, target, simulation)
     yield* runTrial(simulation, preset.shows.by + HORIZON * (preset.speed ?? 1), budget, allowance)

@@ -1,13 +1,11 @@
 import { findDefaultDiagram } from '../../contract/display/visible-parts.ts'
-import type { AnyLab } from '../../contract/lab.ts'
+import { type AnyLab, getDiagram } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Flow } from '../../machine/flow.ts'
 import { type Machine, topLevelState } from '../../machine/machine.ts'
-import type { Simulation } from '../../sim/simulation.ts'
+import type { AnySimulation } from '../../sim/simulation.ts'
 import { trackStepParts } from '../step-parts.ts'
 import type { Arrival, RecipeTarget } from './types.ts'
-
-export type AnySimulation = Simulation<unknown, unknown, unknown>
 
 /** A transition from one of its source states. */
 interface Arrow {
@@ -48,7 +46,7 @@ function listSharedArrows(definition: Machine | Flow, target: RecipeTarget): rea
 export function staysVisible(lab: AnyLab, { diagram }: RecipeTarget, before: ParamValues, after: ParamValues): boolean {
   const isOverview = (params: ParamValues): boolean => findDefaultDiagram(lab, params)?.key === diagram.key
   if (diagram.compact && isOverview(before)) return isOverview(after)
-  return lab.layout.inactive?.[diagram.key]?.when(after as never) !== true
+  return lab.layout.inactive?.[diagram.key]?.when(after) !== true
 }
 
 function watchSteps(lab: AnyLab, { diagram, except = [] }: RecipeTarget, simulation: AnySimulation): Arrivals {
@@ -73,13 +71,13 @@ function watchSteps(lab: AnyLab, { diagram, except = [] }: RecipeTarget, simulat
 export function watchTarget(lab: AnyLab, target: RecipeTarget, simulation: AnySimulation): Arrivals {
   if (target.kind === 'step') return watchSteps(lab, target, simulation)
   const name = target.diagram.key
-  const definition: Machine | Flow = lab.partRegistry.diagrams[name]
+  const definition = getDiagram(lab, name) as Machine | Flow
   const diagram = lab.diagrams.find(({ key }) => key === name)
   const exact = listExactArrows(definition, target)
   const shared = listSharedArrows(definition, target)
   const watched = new Set([...exact, ...shared].map(({ key }) => key))
   const offset = lab.partRegistry.names.indexOf(`${name}.${definition.partKeys[0]}`)
-  const readHighlight = () => diagram?.highlight(simulation.world, simulation.params as never, simulation.now)
+  const readHighlight = () => diagram?.highlight(simulation.world, simulation.params, simulation.now)
   const arrivals: Arrivals = {}
   let state = readHighlight()?.current[0]
   const taken: { readonly key: string; readonly left: string | undefined }[] = []
@@ -92,7 +90,7 @@ export function watchTarget(lab: AnyLab, target: RecipeTarget, simulation: AnySi
   }
 
   function noteArrival(key: string, source: string | undefined): void {
-    if (diagram?.unselected?.(simulation.params as never).includes(key)) return
+    if (diagram?.unselected?.(simulation.params).includes(key)) return
     const matches = (arrow: Arrow): boolean => arrow.key === key && isWithin(source ?? arrow.from, arrow.from)
     const arrival = { position: simulation.position, part: `${name}.${key}` }
     if (exact.some(matches)) arrivals.exact ??= arrival

@@ -2,7 +2,7 @@ import { formatDuration, type Millis } from '../../base/units.ts'
 import { formatList } from '../../base/word-list.ts'
 import { formatParamValue } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Param } from '../../contract/param.ts'
+import { getParam } from '../../contract/param.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 
 /** The first act waits for a multiple of this virtual time, which is short in a link. That wait is not told. */
@@ -13,7 +13,7 @@ function describeGesture(lab: AnyLab, act: PlannedAct): string {
   const [setting] = Object.entries(act.set ?? {})
   if (!setting) return `press **${lab.acts[act.do ?? '']?.label}**`
   const [name, value] = setting
-  const param: Param = lab.params[name]
+  const param = getParam(lab, name)
   if (param.kind === 'switch') return `turn ${value ? 'on' : 'off'} **${param.label}**`
   return `set **${param.label}** to ${formatParamValue(param, value)}`
 }

@@ -59,7 +59,7 @@ export function toImportResult<P extends Params>(
   notices: readonly Notice[],
 ): ImportResult<P> {
   const settings = new ImportedSettings<Params>(params)
-  for (const [name, value] of Object.entries(input)) if (value !== undefined) settings.put(name, value as never)
+  for (const [name, value] of Object.entries(input)) if (value !== undefined) settings.put(name, value)
   return (
     settings.failure ?? {
       set: settings.set as Partial<Values<P>>,

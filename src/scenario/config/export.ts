@@ -25,15 +25,15 @@ export const LIMITATIONS_WARNING = 'Warning: this configuration does not reprodu
 /** Generates a configuration file whose header states its origin, evidence and limitations. */
 export function renderExport(
   lab: AnyLab,
-  exporter: Exporter<never>,
+  exporter: Exporter<Params>,
   values: ParamValues,
   { name, run }: ExportOptions = {},
 ): RenderedExport {
-  const body = exporter.text(values as never, name === undefined ? undefined : safeName(name))
+  const body = exporter.text(values, name === undefined ? undefined : safeName(name))
   if (exporter.key === DESIGN) return { text: body, evidence: '', limitations: [] }
   const evidence = describeEvidence(exporter.evidence)
-  const limitations = exporter.limitations?.(values as never) ?? []
-  const omitted = exporter.omits?.(values as never) ?? findOmitted(lab.params, exporter, values)
+  const limitations = exporter.limitations?.(values) ?? []
+  const omitted = exporter.omits?.(values) ?? findOmitted(lab.params, exporter, values)
   const header = [
     ...(limitations.length > 0 ? [LIMITATIONS_WARNING, ...limitations.map((sentence) => `- ${sentence}`)] : []),
     ...(omitted.length > 0 ? [`Settings that this file omits: ${omitted.join(', ')}.`] : []),
@@ -44,9 +44,8 @@ export function renderExport(
 }
 
 /** Labels the mechanism's changed parameters whose default would give the same file and the same limitations. */
-function findOmitted(params: Params, exporter: Exporter<never>, values: ParamValues): readonly string[] {
-  const render = (set: ParamValues): string =>
-    [exporter.text(set as never), ...(exporter.limitations?.(set as never) ?? [])].join('\n')
+function findOmitted(params: Params, exporter: Exporter<Params>, values: ParamValues): readonly string[] {
+  const render = (set: ParamValues): string => [exporter.text(set), ...(exporter.limitations?.(set) ?? [])].join('\n')
   const current = render(values)
   return Object.entries(params)
     .filter(
@@ -59,7 +58,7 @@ function findOmitted(params: Params, exporter: Exporter<never>, values: ParamVal
     .map(([, { label }]) => `“${label}”`)
 }
 
-const commentMarkers: Readonly<Record<Exclude<Exporter<never>['language'], 'json'>, string>> = {
+const commentMarkers: Readonly<Record<Exclude<Exporter<Params>['language'], 'json'>, string>> = {
   conf: '#',
   csharp: '//',
   go: '//',
@@ -74,7 +73,7 @@ const commentMarkers: Readonly<Record<Exclude<Exporter<never>['language'], 'json
   yaml: '#',
 }
 
-function addHeader(body: string, header: readonly string[], language: Exporter<never>['language']): string {
+function addHeader(body: string, header: readonly string[], language: Exporter<Params>['language']): string {
   // JSON has no comments. Its only target, the gRPC service config, ignores unknown members.
   if (language === 'json') return `${JSON.stringify({ '//': header, ...JSON.parse(body) }, undefined, 2)}\n`
   const shebang = /^#!.*\n/.exec(body)?.[0] ?? ''

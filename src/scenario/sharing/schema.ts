@@ -1,7 +1,7 @@
 import { SPEC } from '../../contract/derive.ts'
 import { settableParamsOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { MAX_SPEC_LENGTH, type Setting } from '../../contract/param.ts'
+import { getParam, MAX_SPEC_LENGTH, type Setting } from '../../contract/param.ts'
 import { validRange } from '../../contract/range.ts'
 import { isSystem } from '../../contract/system/lab.ts'
 import { MAX_ACTS } from '../acts.ts'
@@ -97,7 +97,7 @@ const where = (field: string, value: string, properties: Schema): Schema => ({
 /** The keys of a derived lab depend on its specification, so only the parser can check them. */
 const derivedParamsSchema = ({ params }: AnyLab): Schema => ({
   type: 'object',
-  properties: { [SPEC]: { ...paramSchema(params[SPEC]), maxLength: MAX_SPEC_LENGTH } },
+  properties: { [SPEC]: { ...paramSchema(getParam({ params }, SPEC)), maxLength: MAX_SPEC_LENGTH } },
   additionalProperties: { type: ['number', 'string', 'boolean'] },
 })
 

@@ -1,5 +1,5 @@
 import type { AnyLab } from '../../contract/lab.ts'
-import { roundToGrid } from '../../contract/param.ts'
+import { getParam, roundToGrid } from '../../contract/param.ts'
 import type { LabTools } from '../../contract/tools.ts'
 import type { Scenario } from '../scenario.ts'
 import { cartesianCells, groupByCell, type Sweep, type SweepRunResult } from './sweep.ts'
@@ -10,13 +10,13 @@ export type AnyOutcomeCurve = NonNullable<LabTools['curves']>[number]
 /** Builds a curve's sweep. It does not depend on the user's value for the swept parameter. */
 export function createOutcomeSweep(lab: AnyLab, curve: AnyOutcomeCurve, settings: Scenario['params']): Sweep {
   const { acts, outcomes, param, seeds, set } = curve
-  const values = [...new Set(curve.values(settings as never).map((value) => roundToGrid(lab.params[param], value)))]
+  const values = [...new Set(curve.values(settings).map((value) => roundToGrid(getParam(lab, param), value)))]
   const params = { ...settings, ...set, [param]: values[0] } as Scenario['params']
   const scenario = { lab: lab.id, semantics: lab.semantics, params, acts }
   return {
     scenarios: Array.from({ length: seeds }, (_, index) => ({ ...scenario, seed: index + 1 })),
     cells: cartesianCells([{ param, values }]),
-    until: curve.until(params as never),
+    until: curve.until(params),
     probes: outcomes,
     goals: [],
   }

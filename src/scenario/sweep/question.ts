@@ -133,7 +133,7 @@ export const listTheoryBoundaries = (
           const assumed = Object.entries(set).every(
             ([name, value]) => all[name] === value || isDefaultFault(lab.params[name], all[name]),
           )
-          return assumed ? x(Number(all[y.param]), all as never) : NaN
+          return assumed ? x(Number(all[y.param]), all) : NaN
         },
       })),
     )

@@ -76,7 +76,7 @@ export function createTrialSweep(lab: AnyLab, scenario: Scenario, trial: TrialCo
 
 /** Returns the headline metrics that are visible with these settings. */
 export const visibleMetrics = (lab: AnyLab, params: Scenario['params']): AnyLab['metrics'] =>
-  lab.metrics.filter(({ shownWhen }) => shownWhen?.(params as never) ?? true)
+  lab.metrics.filter(({ shownWhen }) => shownWhen?.(params) ?? true)
 
 /** Builds a two-cell sweep that reads the headline metrics for both sides of a comparison. */
 export const createComparisonSweep = (

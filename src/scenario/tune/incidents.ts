@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { ParamValue, ParamValues } from '../../contract/param.ts'
+import { getParam, type ParamValue, type ParamValues } from '../../contract/param.ts'
 import { PLAY, playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { type Episode, listEpisodes } from '../episodes.ts'
@@ -39,9 +39,11 @@ const MAX_STRETCH = 10
 
 /** Returns the longest of the mechanism's durations that `params` have changed from `usual`, or 0. */
 export function findLongestTimer(lab: AnyLab, params: ParamValues, usual: ParamValues): Millis {
-  const timers = Object.keys(differingFrom(params, usual)).filter(
-    (name) => isTunable(lab, name) && lab.params[name].unit === 'ms' && lab.params[name].shownWhen?.(params) !== false,
-  )
+  const timers = Object.keys(differingFrom(params, usual)).filter((name) => {
+    const param = getParam(lab, name)
+    const isTimer = param.kind === 'number' && param.unit === 'ms'
+    return isTimer && isTunable(lab, name) && param.shownWhen?.(params) !== false
+  })
   return Math.max(0, ...timers.map((name) => Number(params[name])))
 }
 

@@ -1,8 +1,8 @@
 import { meanOf } from '../../contract/display/differences.ts'
 import { type SliderStops, sliderStops } from '../../contract/display/slider-stops.ts'
 import {
+  getParam,
   type NumberParam,
-  type Param,
   type ParamValue,
   type ParamValues,
   withDependentBounds,
@@ -281,7 +281,7 @@ export async function* chartTradeOff(
 ): AsyncIterable<TradeOffChart> {
   const { lab } = judge
   const { setting, before, after } = change
-  const param: Param = lab.params[setting]
+  const param = getParam(lab, setting)
   const base = withoutMove(lab, after, before, setting)
   const settingsAt: SettingsAt = (value) => withSettingAt(lab, base, setting, value)
   const hasOtherChanges = listOwnChanges(lab, after, before).some((name) => name !== setting)

@@ -1,5 +1,5 @@
 import type { AnyLab } from '../../contract/lab.ts'
-import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
+import { applyDependentBounds, getParam, type ParamValues } from '../../contract/param.ts'
 import { isTunable, type Scenario, withSettings } from '../scenario.ts'
 import { differingFrom, pick, withSettingAt } from '../setting-changes.ts'
 
@@ -45,7 +45,7 @@ export function retune(lab: AnyLab, after: Scenario, tuning: Tuning, values: Par
   const params = setting === tuning.setting ? base : after.params
   // An option brings the settings that it implies, whereas a button that only applies those names them all.
   const isMove =
-    lab.params[setting].kind === 'choice' ? value !== after.params[setting] : Object.keys(values).length === 1
+    getParam(lab, setting).kind === 'choice' ? value !== after.params[setting] : Object.keys(values).length === 1
   const next = isMove
     ? withSettingAt(lab, params, setting, value)
     : applyDependentBounds(lab.params, { ...after.params, ...values })

@@ -37,8 +37,7 @@ export const isRelieved = (before: Harm, after: Harm): boolean =>
 const responses = new WeakMap<AnyLab, FaultResponse>()
 
 export function responseOf(system: AnyLab): FaultResponse {
-  if (!responses.has(system))
-    responses.set(system, requireSystem(system).faultResponse(defaults(system.params) as never))
+  if (!responses.has(system)) responses.set(system, requireSystem(system).faultResponse(defaults(system.params)))
   return responses.get(system)!
 }
 
@@ -96,7 +95,7 @@ export class Controls {
     const run = new Simulation(simulationSetup(system, scenario))
     run.isMeasuredOnly = true
     run.plan(toInterventions(system, scenario))
-    const readProbe = (key: string): number => system.probes[key]!.read(run.world, run.params as never, run.now)
+    const readProbe = (key: string): number => system.probes[key]!.read(run.world, run.params, run.now)
     const counted = workloads.filter(({ key }) => key !== ignored)
     const read = (): Harm => readHarm(counted, readProbe)
     const text = specOfLab(system)

@@ -18,7 +18,7 @@ export const scratch: Preset<Params> = {
   title: 'One service without controller delays',
   watch: 'Drag “Service” or “Database” onto web to give it something to call.',
   description: 'One service whose callers learn at once that a replica has gone.',
-  params: { spec } as never,
+  params: { spec },
   acts: [],
   seed: 1,
   fault: ['web.slow', 'web.recover'],
@@ -33,5 +33,5 @@ export const newSystem: Preset<Params> = {
   key: 'new',
   title: 'Start from scratch',
   description: 'Build your own system from one service and its clients.',
-  params: { spec: `${spec}    # Replicas start and stop as they do in Kubernetes.\n${timing.join('')}` } as never,
+  params: { spec: `${spec}    # Replicas start and stop as they do in Kubernetes.\n${timing.join('')}` },
 }

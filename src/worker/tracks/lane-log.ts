@@ -44,7 +44,7 @@ export class LaneLog {
       const changes = this.#members[member]!
       const last = changes.at(-1)
       const exists = member < count
-      const state = exists ? track.state(world, member, params as never, time) : undefined
+      const state = exists ? track.state(world, member, params, time) : undefined
       const tag = state === undefined ? 0 : (track.tag?.(world, member) ?? 0)
       const marks = exists ? this.#countMarks(member, last?.marks) : (last?.marks ?? [])
       if (last && last.state === state && last.tag === tag && last.marks === marks) continue
@@ -91,7 +91,7 @@ export class LaneLog {
       from === 0 ? [...this.#members[member]!.slice(0, 1), ...changes] : changes
     const lanes = selectMembers(members, Object.keys(this.#track.looks)).map(
       ({ changes, member }): Lane => ({
-        name: this.#track.name(member, this.#run.params as never),
+        name: this.#track.name(member, this.#run.params),
         periods: from > to ? [] : mergeShortPeriods(this.#listPeriods(changes, from, to), resolution),
         marks: this.#markKinds.flatMap((kind, index) =>
           listMarks(withBaseline(changes, member), kind, index, resolution),

@@ -63,9 +63,9 @@ export class TrackRecorder {
     const { now, params, world } = this.#run
     const dataOf = (track: Track): TrackData =>
       track.kind === 'curves'
-        ? { curves: track.read(world, params as never, now) }
+        ? { curves: track.read(world, params, now) }
         : (this.#lanes.get(track) ?? this.#dots.get(track))!.read(window, end)
-    const shown = this.#tracks.filter((track) => track.shownWhen?.(params as never) ?? true)
+    const shown = this.#tracks.filter((track) => track.shownWhen?.(params) ?? true)
     return Object.fromEntries(shown.map((track) => [track.key, dataOf(track)]))
   }
 }

@@ -3,7 +3,7 @@ import { specLabOf } from '../../../contract/derive.ts'
 import { fillTemplate } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LessonStep, SlideFigure, Still } from '../../../contract/lesson-step.ts'
-import type { ParamValues } from '../../../contract/param.ts'
+import { getParam, type ParamValues } from '../../../contract/param.ts'
 import { formatSettings } from '../../../course/model/claim.ts'
 import { buildScenario } from '../../../course/model/recipe.ts'
 import { findChapterAt, formatBeatAddress, listCountedBeats } from '../run/walkthrough/chapters.ts'
@@ -39,7 +39,7 @@ function tellSolution(
   return [
     ...faults.filter(({ key }) => solution.faults?.includes(key)).map(({ label }) => `${label}.`),
     ...Object.keys(solution.set ?? {}).map((key) =>
-      fillTemplate(`Set ${lab.params[key].label} to **{${key}}**.`, values),
+      fillTemplate(`Set ${getParam(lab, key).label} to **{${key}}**.`, values),
     ),
   ].join(' ')
 }

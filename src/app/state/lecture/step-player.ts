@@ -36,7 +36,7 @@ export function toBeatThoughts(title: string, text: string): readonly Thought[] 
 /** The scenario of a slide's step after a move. Only a still can change a setting that the step does not offer. */
 export function buildSlideScenario({ lab, step, still }: StepSlide, move: LearnerMove): Scenario {
   const recipe = move === NO_MOVE ? step.scenario : recipeAfterMove(labOfSlide({ lab, step }), step, move)
-  return buildScenario(lab, move === still ? { ...recipe, set: { ...recipe.set, ...still.set } as never } : recipe)
+  return buildScenario(lab, move === still ? { ...recipe, set: { ...recipe.set, ...still.set } } : recipe)
 }
 
 export const labOfSlide = ({ lab, step }: Pick<StepSlide, 'lab' | 'step'>) =>

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LearnerMove } from '../../../contract/lesson-step.ts'
-import type { ParamValue } from '../../../contract/param.ts'
+import { getParam, type ParamValue } from '../../../contract/param.ts'
 import { listStepControls, narrowParam } from '../../../course/model/step-move.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
 import { createPictureControls } from '../page/picture-controls.ts'
@@ -47,7 +47,7 @@ export function createStepControls(lab: AnyLab, active: MovableStep): PictureCon
   })
   return {
     onOptions(name, values) {
-      const param = narrowParam(lab.params[name], offered.find((control) => control.param === name)!)
+      const param = narrowParam(getParam(lab, name), offered.find((control) => control.param === name)!)
       const all = param.kind === 'choice' ? Object.keys(param.options) : ['false', 'true']
       return all.every((value) => values.includes(value)) ? registerHandle(name) : undefined
     },

@@ -7,6 +7,7 @@ import { exampleOf } from '../../../contract/example.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import {
   applyDependentBounds,
+  getParam,
   isCode,
   type ParamValue,
   type ParamValues,
@@ -342,7 +343,7 @@ function tune(values: ParamValues): boolean {
     scenario.params[key] === value && scenario.acts.every(({ set }) => set?.[key] === undefined)
   if (Object.entries(values).every(isHeld)) return true
   const { after, tuning } = retune(lab, scenario, comparison, values)
-  pushUndoStep(lab.params[name].label, { isReplaced: serializeActs(after.acts) !== serializeActs(scenario.acts) })
+  pushUndoStep(getParam(lab, name).label, { isReplaced: serializeActs(after.acts) !== serializeActs(scenario.acts) })
   showVariation(after, { ...comparison, ...tuning })
   return true
 }

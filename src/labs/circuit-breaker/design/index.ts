@@ -1,7 +1,7 @@
 import { gauge, lines, runStatistic, series } from '../../../contract/declare.ts'
 import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { DesignTask } from '../../../contract/design/design-slot.ts'
-import type { AnyLab } from '../../../contract/lab.ts'
+import { type AnyLab, eraseTypes } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
@@ -9,7 +9,7 @@ import { createDesignCounterProbe, getDesignCounter } from '../../../design/driv
 import { charts } from '../charts.ts'
 import { countRecentResults } from '../model/history.ts'
 import type { BreakerWorld } from '../model/world.ts'
-import type { BreakerParams } from '../params/index.ts'
+import type { BreakerParams, params } from '../params/index.ts'
 import { play } from '../play.ts'
 import { designDriver } from './driver.ts'
 
@@ -206,10 +206,10 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
   ],
   settingsBehind: { 'recent failures': ['windowCalls'], 'failure rate': ['windowCalls'] },
   hides,
-  changes: {
+  changes: eraseTypes<typeof params, BreakerWorld, unknown, 'charts' | 'play'>({
     charts: [...charts.filter(({ key }) => !hides.includes(key)), ...signals],
     play: { ...play, timeline: { ...play.timeline, signal: signals.map(({ key }) => key) } },
-  },
+  }),
   unchecked: ['openRefuses', 'permits', 'policy', 'counters'],
   probes: {
     recentFailures: gauge(RECENT_FAILURES, 'calls', ({ designSlot, history }) =>

@@ -1,4 +1,5 @@
 import { sum } from '../../../base/math.ts'
+import { eraseTypes } from '../../../contract/lab.ts'
 import type { ProjectOptions } from '../../../design/code/project.ts'
 import { listMechanismSettings } from '../../../design/hidden-controls.ts'
 import { charts } from '../charts.ts'
@@ -52,11 +53,11 @@ export const projectOptions: ProjectOptions<ReleaseParams> = {
     'reconcile.clears': stopped,
     'reconcile.removes': stopped,
   },
-  changes: {
+  changes: eraseTypes({
     probes: { ...probes, errors1: measureErrors(1), errors2: measureErrors(2) },
     charts: charts
       .filter(({ key }) => key !== 'checks')
       .map((chart) => (chart.key === 'errors' ? { ...chart, title: `Error rate, last ${CHARTED_SECONDS} s` } : chart)),
     explanations: [],
-  },
+  }),
 }

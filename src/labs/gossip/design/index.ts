@@ -1,4 +1,5 @@
 import { type DesignTask, designOf } from '../../../contract/design/design-slot.ts'
+import { eraseTypes } from '../../../contract/lab.ts'
 import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
@@ -169,7 +170,7 @@ export const designSlot: DesignSlotDeclaration<GossipWorld, GossipParams> = {
   actTargets: Object.fromEntries(['crash', 'restart', 'leave', 'slow', 'recover'].map((act) => [act, { node: 1 }])),
   hides: ['rumor'],
   // The chart of members has the same key as the diagram that a design replaces, but it still applies.
-  changes: {
+  changes: eraseTypes({
     charts,
     metrics: [
       ...codeMetrics.map((item) => ({ ...item, shownWhen: runsCode })),
@@ -178,7 +179,7 @@ export const designSlot: DesignSlotDeclaration<GossipWorld, GossipParams> = {
         shownWhen: (values: GossipParams) => !runsCode(values) && item.shownWhen?.(values) !== false,
       })),
     ],
-  },
+  }),
   unchecked: [],
   probes: {
     buriedAlive: createDesignCounterProbe('buriedAlive', 'Running nodes declared dead'),

@@ -1,11 +1,12 @@
 import { gauge, lines, metric, referenceLine, series } from '../../../contract/declare.ts'
 import { type DesignTask, designOf } from '../../../contract/design/design-slot.ts'
+import { eraseTypes } from '../../../contract/lab.ts'
 import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import { charts } from '../charts.ts'
 import type { LimiterWorld } from '../model/world.ts'
-import type { LimiterParams } from '../params/index.ts'
+import type { LimiterParams, params } from '../params/index.ts'
 import { play } from '../play.ts'
 import { probes } from '../probes.ts'
 import { designDriver } from './driver.ts'
@@ -211,7 +212,7 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
       world.designSlot?.code ? NaN : designDriver.getDesign(world).variables.length,
     ),
   },
-  changes: {
+  changes: eraseTypes<typeof params, LimiterWorld, unknown, 'charts' | 'play'>({
     play: { ...play, timeline: { signal: [tokensChart.key], response: [], result: ['outcomes', 'users'] } },
     charts: [
       tokensChart,
@@ -226,7 +227,7 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
       metric('Peak', 'most', 'calls within {window}'),
       metric('Memory', 'kept', 'variables per user', { shownWhen: isDiagram }),
     ],
-  },
+  }),
   causes: {
     excess: { above: ['admitted', 'most'], text: ({ state }) => `${state} allows requests that exceed the limit.` },
     needless: {

@@ -1,7 +1,8 @@
+import { eraseTypes } from '../../../contract/lab.ts'
 import type { ProjectOptions } from '../../../design/code/project.ts'
 import { condition, news } from '../captions/index.ts'
 import type { ClusterWorld } from '../model/world.ts'
-import type { ClusterParams } from '../params.ts'
+import type { ClusterParams, params } from '../params.ts'
 import { views } from '../view/data.ts'
 
 /** Replaces the write quorum setting with the one that the class uses. */
@@ -14,15 +15,14 @@ const withObservedQuorum = ({ observedQuorum }: ClusterWorld, values: ClusterPar
 export const projectOptions: ProjectOptions<ClusterParams> = {
   needs: { preVote: false, checkQuorum: false, periodicChecks: false },
   replacedSettings: ['profile', 'copiesNeeded'],
-  changes: {
-    condition: (run) => condition({ ...run, params: withObservedQuorum(run.world, run.params as ClusterParams) }),
-    news: (run, current) =>
-      news({ ...run, params: withObservedQuorum(run.world, run.params as ClusterParams) }, current),
+  changes: eraseTypes<typeof params, ClusterWorld, unknown, 'condition' | 'news' | 'views'>({
+    condition: (run) => condition({ ...run, params: withObservedQuorum(run.world, run.params) }),
+    news: (run, current) => news({ ...run, params: withObservedQuorum(run.world, run.params) }, current),
     views: views.map((view) => ({
       ...view,
-      read: (world, values, now) => view.read(world, withObservedQuorum(world, values as ClusterParams), now),
+      read: (world, values, now) => view.read(world, withObservedQuorum(world, values), now),
     })),
-  },
+  }),
   parts: {
     'decision.loses': { description: 'Your code elected a leader that lacks an entry which it had committed.' },
     'request.stored': { message: 'Your code on leader {node} commits', description: 'isCommitted() returned true.' },

@@ -1,3 +1,4 @@
+import { eraseTypes } from '../../../contract/lab.ts'
 import type { ProjectOptions } from '../../../design/code/project.ts'
 import { listMechanismSettings } from '../../../design/hidden-controls.ts'
 import { charts } from '../charts.ts'
@@ -27,10 +28,10 @@ export const projectOptions: ProjectOptions<ShaperParams> = {
     'packet.full': { label: 'false', description: 'Your enqueue() returned false.' },
     'packet.late': { label: 'drop', description: 'Your dequeue() dropped the packet.' },
   },
-  changes: {
+  changes: eraseTypes({
     charts: charts.map((chart) => ({
       ...chart,
       series: chart.series.map((each) => ({ ...each, label: dropLabels[each.probe] ?? each.label })),
     })),
-  },
+  }),
 }

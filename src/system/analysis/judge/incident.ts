@@ -61,7 +61,7 @@ export async function describeIncident(
   const { diagnostics, lab } = current.derive(spec)
   if (!lab) throw new Error(`The settings and faults cannot be written as YAML: ${diagnostics[0]?.message}`)
   const values = defaults(lab.params)
-  const response = lab.faultResponse(values as never)
+  const response = lab.faultResponse(values)
   const inspection = rules.inspect(spec)
   const watch = Math.max(MIN_WATCH, timeToReact(response.reactionTime))
   const lastAct = inspection.acts.at(-1)?.at ?? 0

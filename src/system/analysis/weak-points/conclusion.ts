@@ -74,7 +74,7 @@ export async function concludeSearch(
 ): Promise<Conclusion> {
   const { params } = search.sweep.scenarios[0]!
   const lab = labOf(named, params)
-  const rules = await requireSystem(lab).loadWeaknessRules(params as never)
+  const rules = await requireSystem(lab).loadWeaknessRules(params)
   const { outline } = rules
   if (isBaselineUnhealthy(baseline))
     return { outline, breakingPoints: [], weaknesses: [describeUnhealthy(usualCause, outline.guesses.length > 0)] }

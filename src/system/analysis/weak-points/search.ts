@@ -97,7 +97,7 @@ function chooseTimes(response: FaultResponse, { duration: wanted, screen, until 
 /** Plans the search with the scenario's current settings. Its own faults are removed, so that each run has one. */
 export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: WeakPointTrial): WeakPointSearch {
   const lab = labOf(named, scenario.params)
-  const full = requireSystem(lab).faultResponse(trialScenario(lab, scenario, { fromStart: true }).params as never)
+  const full = requireSystem(lab).faultResponse(trialScenario(lab, scenario, { fromStart: true }).params)
   const response = trial.isBrief ? { ...full, ...full.brief } : full
   const { at, duration, until } = chooseTimes(response, trial)
   const excluded = new Set([...Object.values(lab.acts).map(({ endedBy }) => endedBy), ...response.inapplicableFaults])

@@ -5,6 +5,7 @@ import { entryMachine } from '../../../engines/cache/machine.ts'
 import { breakerMachine } from '../../../engines/circuit-breaker/machine.ts'
 import { containerMachine } from '../../../engines/health/container-machine.ts'
 import { rolloutMachine } from '../../../engines/rollout/machine.ts'
+import type { DiagramDefinition } from '../../../machine/mermaid.ts'
 import { createPartRegistry, type Drawable, type PartRegistry, type PartText } from '../../../machine/part.ts'
 import { findGuesses } from '../../format/guesses.ts'
 import type { CallSpec, ServiceSpec, SystemSpec } from '../../format/types.ts'
@@ -100,7 +101,7 @@ export type ServiceParts = PartsByKind<ReturnType<typeof serviceDiagrams>>
 export type EdgeParts = PartsByKind<ReturnType<typeof edgeDiagrams>>
 
 export interface SystemParts {
-  readonly registry: PartRegistry<Readonly<Record<string, Drawable>>>
+  readonly registry: PartRegistry<Readonly<Record<string, DiagramDefinition>>>
   readonly status: PartsOf<typeof statusMachine>
   readonly services: readonly ServiceParts[]
   readonly edges: readonly EdgeParts[]
@@ -114,12 +115,12 @@ export const edgeDiagramKey = ({ id }: Edge, kind: keyof EdgeParts): string => `
 
 /** Registers one copy of each diagram for every service and edge that has its mechanism. */
 export function createSystemParts(spec: SystemSpec, { edges, queues, services }: Topology): SystemParts {
-  const owners: readonly (readonly [string, Readonly<Record<string, Drawable | undefined>>])[] = [
+  const owners: readonly (readonly [string, Readonly<Record<string, DiagramDefinition | undefined>>])[] = [
     ...services.map((node) => [node.name, serviceDiagrams(node, spec.services[node.index]!)] as const),
     ...edges.map((edge) => [edge.id, edgeDiagrams(edge, edgeSpec(spec, edge), spec.services[edge.from])] as const),
   ]
   const status = queues.length > 0 ? queuedStatusMachine : statusMachine
-  const diagrams: Record<string, Drawable> = {
+  const diagrams: Record<string, DiagramDefinition> = {
     status: findGuesses(spec).length > 0 ? withGuessedInputs(status) : status,
   }
   for (const [owner, kinds] of owners)
@@ -128,15 +129,16 @@ export function createSystemParts(spec: SystemSpec, { edges, queues, services }:
   for (const { id, title } of pools) diagrams[`${id}-pool`] = bindDiagram(poolMachine, `Pool ${title}`)
   for (const node of queues) diagrams[queueDiagramKey(node)] = bindDiagram(messageMachine, node.title)
   const registry = createPartRegistry(diagrams)
+  const partsOf = (key: string): unknown => registry.parts[key]
   const parts: readonly unknown[] = owners.map(([owner, kinds]) =>
-    Object.fromEntries(Object.keys(kinds).map((kind) => [kind, registry.parts[`${owner}-${kind}`]])),
+    Object.fromEntries(Object.keys(kinds).map((kind) => [kind, partsOf(`${owner}-${kind}`)])),
   )
   return {
     registry,
-    status: registry.parts['status']!,
-    queues: queues.map((node) => registry.parts[queueDiagramKey(node)]!),
+    status: partsOf('status') as SystemParts['status'],
+    queues: queues.map((node) => partsOf(queueDiagramKey(node))) as SystemParts['queues'],
     services: parts.slice(0, services.length) as ServiceParts[],
     edges: parts.slice(services.length) as EdgeParts[],
-    pools: pools.map(({ id }) => registry.parts[`${id}-pool`]!),
+    pools: pools.map(({ id }) => partsOf(`${id}-pool`)) as PoolParts[],
   }
 }

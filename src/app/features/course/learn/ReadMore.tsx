@@ -1,4 +1,5 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Params } from '../../../../contract/param.ts'
 import type { Exporter, LabTools } from '../../../../contract/tools.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { useLabTools } from '../../../state/session/lab-tools.ts'
@@ -58,7 +59,7 @@ function ModelLimits({ sentences }: { readonly sentences: readonly string[] }) {
   )
 }
 
-function ExportLinks({ targets }: { readonly targets: readonly Exporter<never>[] }) {
+function ExportLinks({ targets }: { readonly targets: readonly Exporter<Params>[] }) {
   if (targets.length === 0) return null
   return (
     <section className="panel-section">

@@ -2,7 +2,13 @@ import { Check, Zap } from 'lucide-react'
 import { useMemo } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { StepControl, StepFault } from '../../../../contract/lesson-step.ts'
-import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
+import {
+  getParam,
+  type Param,
+  type ParamValue,
+  type ParamValues,
+  withDependentBounds,
+} from '../../../../contract/param.ts'
 import { listStepControls, narrowParam } from '../../../../course/model/step-move.ts'
 import {
   changeStepSetting,
@@ -29,7 +35,7 @@ export function StepControls({ lab, active }: StepControlsProps) {
   const controls = offered.filter(
     ({ param }) =>
       isSettingVisible(lab, param, active.scenario.params) &&
-      (lab.params[param].kind === 'number' || !inPicture[param]),
+      (getParam(lab, param).kind === 'number' || !inPicture[param]),
   )
   const faults = active.step.turn?.faults ?? []
   if (controls.length + faults.length === 0) return null
@@ -47,7 +53,7 @@ export function StepControls({ lab, active }: StepControlsProps) {
 
 function Setting({ lab, active, control }: StepControlsProps & { readonly control: StepControl }) {
   const name = control.param
-  const param = useMemo(() => narrowParam(lab.params[name] as Param, control), [lab, name, control])
+  const param = useMemo(() => narrowParam(getParam(lab, name), control), [lab, name, control])
   const { scenario, initial } = active
   const onChange = (next: ParamValue): void => changeStepSetting(active, name, next)
   const hasSlider = usePictureHandles((counts) => !counts[name])

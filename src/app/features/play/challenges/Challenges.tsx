@@ -1,3 +1,4 @@
+import type { Params } from '../../../../contract/param.ts'
 import './challenges.css'
 import type { Challenge } from '../../../../contract/challenge.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -22,7 +23,7 @@ export default function Challenges({ lab }: { readonly lab: AnyLab }) {
   )
 }
 
-async function submit(lab: AnyLab, challenge: Challenge<never>): Promise<void> {
+async function submit(lab: AnyLab, challenge: Challenge<Params>): Promise<void> {
   const task = toChallengeTask(lab, challenge)
   // The worker may still be applying a change.
   replaceAnswer(lab, task, await readWorkbenchAnswer(lab, task, await sendCommand({ kind: 'inspect' })))
@@ -49,7 +50,7 @@ function Submission({ lab }: { readonly lab: AnyLab }) {
         ))}
       </select>
       <p className="note">{selected.text}</p>
-      <button type="button" className="button primary" onClick={() => void submit(lab, selected as Challenge<never>)}>
+      <button type="button" className="button primary" onClick={() => void submit(lab, selected)}>
         Check my settings
       </button>
     </article>

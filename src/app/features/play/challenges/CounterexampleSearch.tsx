@@ -1,6 +1,7 @@
 import { useId, useState } from 'react'
 import { formatNumber, formatTimestamp } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Params } from '../../../../contract/param.ts'
 import type { Search } from '../../../../contract/tools.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { JobResult } from '../../../../worker/protocol.ts'
@@ -12,7 +13,7 @@ import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 
-type AnySearch = Search<Record<string, never>>
+type AnySearch = Search<Params>
 type SearchResult = Extract<JobResult, { readonly kind: 'search' }>
 type Counterexample = NonNullable<SearchResult['found']>
 

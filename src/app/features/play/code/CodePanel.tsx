@@ -97,7 +97,7 @@ function SolutionsPanel({ lab }: { readonly lab: AnyLab }) {
 function SolutionView({ lab, solution, wide }: YourCodeProps & { readonly solution: Solution }) {
   const isRunB = useContext(DisplayedRunContext) !== useSession
   const mismatches = useDisplayedRun(({ frame }) => frame && listMismatches(lab, solution, frame.params).join('; '))
-  const diagram = useDisplayedRun(({ frame }) => frame && solution.diagrams(frame.params as never)[0])
+  const diagram = useDisplayedRun(({ frame }) => frame && solution.diagrams(frame.params)[0])
   const File = files[`../../../../labs/${lab.id}/solution/${solution.key}.ts`]!
   return (
     <>

@@ -2,10 +2,10 @@ import { Check, Copy } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatEventTime } from '../../../../base/units.ts'
 import { designOf } from '../../../../contract/design/design-slot.ts'
-import type { AnyLab } from '../../../../contract/lab.ts'
+import { type AnyLab, getDiagram } from '../../../../contract/lab.ts'
 import type { Solution } from '../../../../contract/solution.ts'
 import { loadCodingTask } from '../../../../labs/task-catalog.ts'
-import { topLevelState } from '../../../../machine/machine.ts'
+import { type Machine, topLevelState } from '../../../../machine/machine.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { recordShownReferences } from '../../../state/storage/progress.ts'
 import { copyText } from '../../../ui/clipboard.ts'
@@ -63,7 +63,7 @@ export function SourceFile({ lab, solution, matches, source }: SourceFileProps &
 
 function RunStatus({ lab, step }: { readonly lab: AnyLab; readonly step: CodeStep | undefined }) {
   const state = useDisplayedRun(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0])
-  const label: string | undefined = state && lab.partRegistry.diagrams[lab.main!].states[topLevelState(state)]?.label
+  const label = state && (getDiagram(lab, lab.main!) as Machine).states[topLevelState(state)]?.label
   return (
     <>
       {label && <strong>State: {label}</strong>}

@@ -26,7 +26,7 @@ export function findLatestStep(
   frame: Frame,
   notableAfter = Infinity,
 ): CodeStep | undefined {
-  const anchors = solution.anchors(frame.params as never)
+  const anchors = solution.anchors(frame.params)
   if (solution.decision) {
     const decisions = frame.view?.key === CODE ? (frame.view.data as Record<string, SolutionDecision | undefined>) : {}
     const decision = decisions[solution.key]

@@ -1,7 +1,13 @@
 import { DESIGN, designOf } from '../../../../contract/design/design-slot.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { applyDependentBounds, isCode, type ParamValue, type ParamValues } from '../../../../contract/param.ts'
+import {
+  applyDependentBounds,
+  getParam,
+  isCode,
+  type ParamValue,
+  type ParamValues,
+} from '../../../../contract/param.ts'
 import type { Solution } from '../../../../contract/solution.ts'
 import { presetScenario, type Scenario, withDesign, withSettings } from '../../../../scenario/scenario.ts'
 
@@ -10,7 +16,7 @@ export function findRequiredChanges({ requires }: Solution, params: ParamValues)
   const changes = Object.entries(requires).flatMap(([name, accepted]): [string, ParamValue][] => {
     if (accepted === undefined) return []
     if ('max' in accepted) return Number(params[name]) > accepted.max ? [[name, accepted.max]] : []
-    return accepted.includes(params[name] as never) ? [] : [[name, accepted[0]!]]
+    return accepted.some((value) => value === params[name]) ? [] : [[name, accepted[0]!]]
   })
   return Object.fromEntries(changes)
 }
@@ -18,7 +24,7 @@ export function findRequiredChanges({ requires }: Solution, params: ParamValues)
 /** Describes each setting that goes beyond a solution, such as "Policy = Kubernetes HPA". */
 export function listMismatches(lab: AnyLab, solution: Solution, params: ParamValues): readonly string[] {
   const settings = Object.keys(findRequiredChanges(solution, params)).map(
-    (name) => `${lab.params[name].label} = ${formatParamValue(lab.params[name], params[name]!)}`,
+    (name) => `${getParam(lab, name).label} = ${formatParamValue(getParam(lab, name), params[name]!)}`,
   )
   return lab.main === DESIGN ? [isCode(designOf(params)) ? 'Your code' : 'Your design', ...settings] : settings
 }

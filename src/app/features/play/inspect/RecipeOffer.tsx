@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { AnyLab } from '../../../../contract/lab.ts'
+import { type AnyLab, getDiagram } from '../../../../contract/lab.ts'
 import type { Recipe, RecipeTarget } from '../../../../worker/protocol.ts'
 import { nodeInfo } from '../../../diagram/topology.ts'
 import { type DiagramSelection, useDiagramSelection } from '../../../state/page/diagram-selection.ts'
@@ -36,7 +36,7 @@ export function RecipeOffer({ lab, part }: OfferProps) {
     () => selection?.target ?? { diagram: { key: diagram, compact }, kind: 'part', key },
     [selection, diagram, compact, key],
   )
-  if (!lab.play || lab.partRegistry.diagrams[diagram].kind === 'sequence' || (isShowing && !selection)) return null
+  if (!lab.play || getDiagram(lab, diagram).kind === 'sequence' || (isShowing && !selection)) return null
   return <Offer lab={lab} part={part} target={target} selection={selection} />
 }
 
@@ -101,7 +101,7 @@ function useSecondEnter(origin: SVGElement | undefined, button: RefObject<HTMLEl
 
 /** Names the target where it differs from the pinned transition, which the panel's heading names. */
 function describeTarget({ lab, part }: OfferProps, { diagram, from, key, kind }: RecipeTarget): string {
-  if (kind === 'state') return `To reach “${plain(nodeInfo(lab.partRegistry.diagrams[diagram.key], key).label)}”: `
+  if (kind === 'state') return `To reach “${plain(nodeInfo(getDiagram(lab, diagram.key), key).label)}”: `
   const titleFrom = (source: string) => getPartLabels(lab, part, { source, compact: diagram.compact })?.title
   return from !== undefined && new Set(listSources(lab, part).map(titleFrom)).size > 1 ? `${titleFrom(from)}: ` : ''
 }

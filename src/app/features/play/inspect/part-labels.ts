@@ -81,7 +81,7 @@ function ends(drawable: Drawable, key: string, { source, compact }: Drawn): read
 /** Returns a part's edge label with current parameter values, if it has one. */
 export function formatEdgeLabel(lab: AnyLab, name: string, params: ParamValues | undefined): string | undefined {
   const diagram = lab.diagrams.find(({ key }) => name.startsWith(`${key}.`))
-  const live = params && diagram?.labels?.(params as never)[name.slice(diagram.key.length + 1)]
+  const live = params && diagram?.labels?.(params)[name.slice(diagram.key.length + 1)]
   const label = live ?? lab.partRegistry.texts[lab.partRegistry.names.indexOf(name)]?.label
   return label === undefined || label.includes('{') ? undefined : plain(label)
 }

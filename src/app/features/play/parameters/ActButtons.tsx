@@ -1,13 +1,14 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { useId } from 'react'
 import type { Act, AnyLab } from '../../../../contract/lab.ts'
+import type { Params } from '../../../../contract/param.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { triggerAction } from '../../../state/run/run.ts'
 import { getActionIcon } from '../../../ui/controls/icons.ts'
 import { listActFields } from '../plan/act-fields.ts'
 import { ACTION_DRAG_TYPE } from '../plan/drag-type.ts'
 
-type AnyAct = Act<never, unknown>
+type AnyAct = Act<Params, unknown>
 
 /** Buttons for the named actions, with their shortcuts. */
 export function ActButtons({ lab, names }: { readonly lab: AnyLab; readonly names: readonly string[] }) {

@@ -19,7 +19,7 @@ export function WithoutSwitch({ lab }: { readonly lab: AnyLab }) {
   return (
     <div className="without-switch">
       <SwitchControl
-        label={kind === 'restored' ? `With ${name(values as never)}` : label(values as never)}
+        label={kind === 'restored' ? `With ${name(values)}` : label(values)}
         help="Replays what you have done in a second run, with the same traffic and faults, and shows both."
         on={shown !== undefined}
         onChange={(on) => (on ? compare({ kind }) : stopComparing())}

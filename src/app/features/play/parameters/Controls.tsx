@@ -2,7 +2,13 @@ import { Fragment } from 'react'
 import { fillTemplate, formatParams, qualifiedLabel } from '../../../../contract/display/text.ts'
 import { exampleOf } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
+import {
+  getParam,
+  type Param,
+  type ParamValue,
+  type ParamValues,
+  withDependentBounds,
+} from '../../../../contract/param.ts'
 import { setRunBParam, useEditedRun } from '../../../state/run/compare.ts'
 import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
@@ -33,9 +39,8 @@ export function Controls({ lab, names, qualified = false, marksOnly = false }: C
   return names
     .filter((name) => isSettingVisible(lab, name, settings.values))
     .map((name) => {
-      const param: Param = qualified
-        ? { ...lab.params[name], label: qualifiedLabel(lab.params[name]) }
-        : lab.params[name]
+      const declared = getParam(lab, name)
+      const param = qualified ? { ...declared, label: qualifiedLabel(declared) } : declared
       const { warning, reason } = findNotes(lab, name, settings)
       const note = warning ? fillTemplate(warning.text, formatParams(lab.params, settings.values)) : reason
       const isWarned = marksOnly && note !== undefined
@@ -54,9 +59,9 @@ export function Controls({ lab, names, qualified = false, marksOnly = false }: C
 }
 
 function findNotes(lab: AnyLab, name: string, { values, baseline }: ReturnType<typeof useSettings>) {
-  const param: Param = lab.params[name]
+  const param = getParam(lab, name)
   return {
-    warning: lab.warnings?.find((each) => each.param === name && each.when(values as never)),
+    warning: lab.warnings?.find((each) => each.param === name && each.when(values)),
     reason: values[name] === baseline[name] ? undefined : param.whyIneffective?.(values),
   }
 }
@@ -73,7 +78,7 @@ export function SettingNotes({ lab, names }: Pick<ControlsProps, 'lab' | 'names'
         {warning && <WarningNote lab={lab} warning={warning} values={settings.values} />}
         {reason && (
           <p className="control-warning" role="status">
-            {lab.params[name].label} has no effect. {reason}
+            {getParam(lab, name).label} has no effect. {reason}
           </p>
         )}
       </Fragment>

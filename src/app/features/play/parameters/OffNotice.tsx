@@ -21,7 +21,7 @@ export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const isSmall = useLayout() !== 'laptop'
   const isCrowded = useIsPaired() && isSmall
   // A user's design takes the place of the mechanism.
-  const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never, state)
+  const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values, state)
   if (lab.project?.isRunning && tab.kind === 'overview') return <CodeNotice lab={lab} />
   // Other views need their whole height, and have their own notice when they are inactive.
   if (!off || isCrowded || tab.kind !== 'overview') return null

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import { fillTemplate, formatParams } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { ParamValues } from '../../../../contract/param.ts'
+import { getParam, type ParamValues } from '../../../../contract/param.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { JobResult } from '../../../../worker/protocol.ts'
 import { useBackgroundJob } from '../../../state/jobs/use-job.ts'
@@ -36,7 +36,7 @@ export function WarningNote({ lab, warning: { param, text, message }, values }: 
   return (
     <div className="control-warning">
       <p id={id} role="status">
-        <ToneShape tone="caution" /> <b>{lab.params[param].label}:</b>{' '}
+        <ToneShape tone="caution" /> <b>{getParam(lab, param).label}:</b>{' '}
         {fillTemplate(text, formatParams(lab.params, values))}
       </p>{' '}
       <button type="button" aria-describedby={id} onClick={job.running ? job.cancel : prove}>

@@ -1,4 +1,5 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { getParam } from '../../../../contract/param.ts'
 import { setParam } from '../../../state/run/run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
@@ -9,6 +10,11 @@ export default function DiagramChooser({ lab, diagram }: { readonly lab: AnyLab;
   const value = useSession(({ frame }) => name && frame?.params[name])
   if (!name || typeof value !== 'string') return null
   return (
-    <ChoiceControl param={lab.params[name]} value={value} original={value} onChange={(next) => setParam(name, next)} />
+    <ChoiceControl
+      param={getParam(lab, name)}
+      value={value}
+      original={value}
+      onChange={(next) => setParam(name, next)}
+    />
   )
 }

@@ -20,7 +20,7 @@ export function TabNotice({ lab, tab: { key, kind }, offersExample }: TabNoticeP
   const preset = findExamplePreset(lab, key)
   const example = exampleOf(lab, preset)
   const isShown = useSession(
-    ({ frame, preset }) => !frame || (!isFreePlay(lab, preset) && example?.isShownBy?.(frame.params as never)),
+    ({ frame, preset }) => !frame || (!isFreePlay(lab, preset) && example?.isShownBy?.(frame.params)),
   )
   const change = useDisplayedRun(({ frame }) => describeActivation(lab, key, frame?.params))
   if (canOpen && example && example !== running && !isShown)

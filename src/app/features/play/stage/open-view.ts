@@ -1,7 +1,7 @@
 import { listActivatingSettings } from '../../../../contract/display/layout.ts'
 import { formatParams } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { ParamValues } from '../../../../contract/param.ts'
+import { getParam, type ParamValues } from '../../../../contract/param.ts'
 import { withSettings } from '../../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { setParam, varyRun } from '../../../state/run/run.ts'
@@ -13,7 +13,7 @@ export function describeActivation(lab: AnyLab, key: string, params: ParamValues
   const changes = params ? listActivatingSettings(lab, key, params) : []
   if (changes.length === 0) return ''
   const formatted = formatParams(lab.params, { ...params, ...Object.fromEntries(changes) })
-  return changes.map(([name]) => `${lab.params[name].label} to “${formatted[name]}”`).join(' and ')
+  return changes.map(([name]) => `${getParam(lab, name).label} to “${formatted[name]}”`).join(' and ')
 }
 
 /**
@@ -23,7 +23,7 @@ export function describeActivation(lab: AnyLab, key: string, params: ParamValues
 export function activateView(lab: AnyLab, key: string): boolean {
   const { frame } = useSession.getState()
   const changes = frame ? listActivatingSettings(lab, key, frame.params) : []
-  if (!frame || !changes.some(([name]) => lab.params[name].restarts)) {
+  if (!frame || !changes.some(([name]) => getParam(lab, name).restarts)) {
     for (const [name, value] of changes) setParam(name, value)
     return false
   }

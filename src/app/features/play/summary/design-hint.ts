@@ -19,5 +19,5 @@ export function describeDesignHint(
   if (!playing && frame.scenario.acts.at(-1)?.at === frame.position.time)
     return `The run is paused. Resume it to watch your ${noun} respond.`
   if (comparison.kind === 'without') return 'Both runs get the same faults. Try another, or let the system recover.'
-  return `Watch your ${noun} respond. Then ask **Why?**, or turn on **${lab.play.without.label(frame.params as never)}**.`
+  return `Watch your ${noun} respond. Then ask **Why?**, or turn on **${lab.play.without.label(frame.params)}**.`
 }

@@ -3,7 +3,7 @@ import { listMainSettings } from '../../../../contract/display/layout.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { ExperimentGesture, ExperimentProgress } from '../../../../contract/experiment.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { Param, ParamValues } from '../../../../contract/param.ts'
+import { getParam, type ParamValues } from '../../../../contract/param.ts'
 import { listButtons } from '../../../../scenario/play-faults.ts'
 import { isTunable } from '../../../../scenario/scenario.ts'
 import { canTune } from '../../../state/run/tuning.ts'
@@ -25,10 +25,10 @@ export function nextHintStage(stage: HintStage, { comparison, frame }: Session):
 /** Returns the setting that the lab suggests, or else the first main setting with a slider. */
 function settingToTune(lab: AnyLab, params: ParamValues): string | undefined {
   const main = listMainSettings(lab, params).filter(
-    (name) => isTunable(lab, name) && lab.params[name].shownWhen?.(params) !== false,
+    (name) => isTunable(lab, name) && getParam(lab, name).shownWhen?.(params) !== false,
   )
   const name =
-    main.find((key) => key === lab.play?.firstToTune) ?? main.find((key) => lab.params[key].kind === 'number')
+    main.find((key) => key === lab.play?.firstToTune) ?? main.find((key) => getParam(lab, key).kind === 'number')
   return name ?? main[0]
 }
 
@@ -71,7 +71,7 @@ export function isGestureInView(lab: AnyLab, session: Session): boolean {
 /** Asks for a gesture on its own control. */
 function describeGesture(lab: AnyLab, gesture: ExperimentGesture): string {
   if ('press' in gesture) return `Press **${lab.acts[gesture.press]!.label}**`
-  const param: Param = lab.params[gesture.set]
+  const param = getParam(lab, gesture.set)
   const value = formatParamValue(param, gesture.to)
   if (param.kind === 'switch') return `Turn **${param.label}** ${value}`
   return `Set **${param.label}** to ${param.kind === 'number' && gesture.to !== param.min ? 'about ' : ''}${value}`
@@ -85,7 +85,7 @@ function describeEffect(lab: AnyLab, gesture: ExperimentGesture): string {
   const step = lab.play!.experiment!.steps.find((each) => isSameGesture(gesture, each))
   if (step?.effect) return step.effect
   if (step && 'press' in step) return lab.acts[step.press]!.label.replace(/^./, (first: string) => first.toLowerCase())
-  if ('press' in gesture || lab.params[gesture.set].group === 'faults') return 'end the earlier fault'
+  if ('press' in gesture || getParam(lab, gesture.set).group === 'faults') return 'end the earlier fault'
   return 'undo an earlier change'
 }
 
@@ -93,15 +93,15 @@ function describeObstacle(lab: AnyLab, gesture: ExperimentGesture, button: strin
   if ('press' in gesture)
     return `Another fault may be in the way. Press **${button ?? lab.acts[gesture.press]!.label}**`
   if (button) return `An earlier change may be in the way. Press **${button}**`
-  const param: Param = lab.params[gesture.set]
+  const param = getParam(lab, gesture.set)
   const verb = param.kind === 'switch' ? 'Turn it' : 'Set it to'
   return `**${param.label}** may be in the way. ${verb} ${formatParamValue(param, gesture.to)}`
 }
 
 function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress, isStacked: boolean): string {
   if (isStacked || !(oldFault || oldTimer)) return 'An earlier change may still be delaying this step'
-  if (oldFault) return `The run may still be recovering from **${(lab.params[oldFault] ?? lab.acts[oldFault]).label}**`
-  return `An earlier, longer **${lab.params[oldTimer!].label}** may have delayed this step`
+  if (oldFault) return `The run may still be recovering from **${(lab.params[oldFault] ?? lab.acts[oldFault])?.label}**`
+  return `An earlier, longer **${getParam(lab, oldTimer!).label}** may have delayed this step`
 }
 
 function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Session, isStacked: boolean): string {
@@ -175,9 +175,9 @@ export function suggestNext(
   const { params } = session.frame!
   if (stage !== 'tune' && selectExperiment(session)?.isMissed)
     return { kind: 'walkthrough', label: 'Show me what happened' }
-  if (stage !== 'tune') return { kind: 'without', label: `See it without ${lab.play!.without.name(params as never)}` }
+  if (stage !== 'tune') return { kind: 'without', label: `See it without ${lab.play!.without.name(params)}` }
   if (canTune(session)) return { kind: 'replay', label: 'Compare your change' }
   if (!knowsEditing) return { kind: 'edit', label: 'Drag an action in the charts' }
   const setting = settingToTune(lab, params)
-  return setting === undefined ? undefined : { kind: 'tune', setting, label: `Tune ${lab.params[setting].label}` }
+  return setting === undefined ? undefined : { kind: 'tune', setting, label: `Tune ${getParam(lab, setting).label}` }
 }

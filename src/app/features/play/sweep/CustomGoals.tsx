@@ -66,7 +66,7 @@ function GoalCheck({ lab }: { readonly lab: AnyLab }) {
   const current = isSameSweep(sweeping.sweep, sweep)
   const [results = []] = current ? groupByCell(sweep, sweeping.results) : []
   const missed = results.find((result) => !meetsGoals(result))
-  const hasGuesses = (asSystem(lab)?.guesses(scenario.params as never).length ?? 0) > 0
+  const hasGuesses = (asSystem(lab)?.guesses(scenario.params).length ?? 0) > 0
   const tone = missed ? 'failed' : hasGuesses || asSystem(lab)?.mismatches?.length ? 'caution' : 'fine'
   const seedResults = (goal: number) =>
     results.map((result) => ({

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { NumberParam, Params, ParamValues } from '../../../../contract/param.ts'
+import { getParam, type Params, type ParamValues } from '../../../../contract/param.ts'
 import { formatCsv } from '../../../../scenario/csv.ts'
 import {
   type AnySweepMap,
@@ -59,7 +59,7 @@ function SweepOutput({ lab, map, params }: SweepOutputProps) {
       cells.map((cell, index) => (cell.seeds[1] > 0 ? cell : (old[index] ?? cell))),
     )
   }, [lab, map, params, sweep, cells, before])
-  const note = map.note?.(params as never)
+  const note = map.note?.(params)
   const open = (index: number): void => openScenario(getSweepRunScenario(sweep, cells[index]?.run ?? index), true)
   return (
     <section className="sweep-map" aria-label={map.title}>
@@ -80,10 +80,10 @@ function gridOf({ lab, map, params }: SweepOutputProps, cells: readonly SweepMap
   const toGridAxis = ({ label, param, values }: AnySweepMap['x']) => ({
     label,
     values,
-    unit: (lab.params[param] as NumberParam).unit,
+    unit: getParam(lab, param, 'number').unit,
     current: Number(params[param]),
   })
-  const cellParams = { ...params, ...map.set } as never
+  const cellParams = { ...params, ...(map.set as ParamValues) }
   return {
     title: map.title,
     x: toGridAxis(map.x),

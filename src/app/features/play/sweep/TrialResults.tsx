@@ -1,5 +1,4 @@
 import './trial-results.css'
-import type { Probe } from '../../../../contract/chart.ts'
 import { describeBounds, formatResult, type Measurement } from '../../../../contract/condition.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Goal } from '../../../../contract/preset.ts'
@@ -23,7 +22,7 @@ interface TrialResultsProps {
 /** Draws one bar per seed, with a marker at the goal's limit. */
 export function TrialResults({ lab, goal, seedResults, showLabel }: TrialResultsProps) {
   if (seedResults.length === 0) return null
-  const probe = (lab.probes as Readonly<Record<string, Probe<never, unknown>>>)[goal.probe]
+  const probe = lab.probes[goal.probe]
   const limit = goal.atMost ?? goal.atLeast ?? 0
   const rows = seedResults.map(({ seed, goals }) => ({ seed, own: goals.find((item) => item.probe === goal.probe) }))
   const largest = Math.max(Math.abs(limit), ...rows.map(({ own: measurement }) => Math.abs(finite(measurement?.value))))

@@ -5,7 +5,7 @@ import { sendOne } from './send.ts'
 /** Renders nothing in a lab without requests or messages. */
 export function SendOne({ lab }: { readonly lab: AnyLab }) {
   const { act, noun, shownWhen } = lab.play?.sendOne ?? {}
-  const isHidden = useSession(({ frame }) => frame && shownWhen?.(frame.params as never) === false)
+  const isHidden = useSession(({ frame }) => frame && shownWhen?.(frame.params) === false)
   if (act === undefined || isHidden) return null
   return (
     <button type="button" className="button send-one" onClick={() => void sendOne(act)}>

@@ -1,7 +1,7 @@
+import { getParam } from '../../../../contract/param.ts'
 import './trade-off.css'
 import { formatMean } from '../../../../contract/display/differences.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { Param } from '../../../../contract/param.ts'
 import type { SettingChange, TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 import { useTradeOff } from './store.ts'
 import { TradeOffBars } from './TradeOffBars.tsx'
@@ -13,9 +13,9 @@ const SIDES = { low: 'Too low', high: 'Too high' } as const
 /** What goes wrong at each end of a setting, or with each of its options. `Downside` has it measured. */
 export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; readonly setting: string }) {
   const { change, charts, failure, isDone } = useTradeOff()
-  const title = `Other incidents: trade-off of ${lab.params[setting].label}`
+  const title = `Other incidents: trade-off of ${getParam(lab, setting).label}`
   const isCurrent = change?.setting === setting
-  const hidden = isCurrent && lab.play?.without.hiddenHarm?.(setting, change.after as never)
+  const hidden = isCurrent && lab.play?.without.hiddenHarm?.(setting, change.after)
   const note = isDone ? 'Means of three whole incidents' : 'Simulating whole incidents…'
   return (
     <figure className="trade-off" aria-label={title} aria-busy={!isDone || !isCurrent}>
@@ -39,7 +39,7 @@ interface ChartProps {
 function Chart({ lab, change, chart }: ChartProps) {
   const { price, side } = chart
   const charts = useTradeOff((state) => state.charts)
-  const param: Param = lab.params[change.setting]
+  const param = getParam(lab, change.setting)
   const figure = price?.figure
   const lowest = Math.min(...chart.points.map(({ mean }) => mean))
   return (

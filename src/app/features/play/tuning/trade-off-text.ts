@@ -4,7 +4,7 @@ import { describeValues } from '../../../../contract/display/comparison-text.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { ParamValue } from '../../../../contract/param.ts'
+import { getParam, type ParamValue } from '../../../../contract/param.ts'
 import type { Incident } from '../../../../scenario/tune/incidents.ts'
 import { hasSameFigure, type Price } from '../../../../scenario/tune/prices.ts'
 import type { SettingChange, TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
@@ -46,7 +46,7 @@ const UNTESTED_END = 'These faults do not test this end.'
 /** Says what a chart does not show. Empty if it shows the price of its end. */
 export function describeLimit(lab: AnyLab, setting: string, chart: TradeOffChart): string {
   const { end, price, side, testedUpTo, tried } = chart
-  const format = (value: ParamValue): string => formatParamValue(lab.params[setting], value)
+  const format = (value: ParamValue): string => formatParamValue(getParam(lab, setting), value)
   if (end?.price) return `Further harm at ${format(end.value)}: ${inSentence(namePrice(end.price))}.`
   if (end) return UNTESTED_END
   if (price) return testedUpTo === undefined ? '' : `These faults do not test values above ${format(testedUpTo)}.`

@@ -2,6 +2,7 @@ import { Check, Copy, Download } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatScope } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Params } from '../../../../contract/param.ts'
 import { isSystem } from '../../../../contract/system/lab.ts'
 import type { Exporter } from '../../../../contract/tools.ts'
 import { LIMITATIONS_WARNING, renderExport } from '../../../../scenario/config/export.ts'
@@ -22,7 +23,7 @@ import { FormatList } from './FormatList.tsx'
 
 const SystemExport = lazyComponent('The system', () => import('../../builder/system/SystemExport.tsx'))
 
-const extensions: Readonly<Record<Exporter<never>['language'], string>> = {
+const extensions: Readonly<Record<Exporter<Params>['language'], string>> = {
   yaml: 'yaml',
   csharp: 'cs',
   javascript: 'js',
@@ -61,7 +62,7 @@ export default function ExportDialog({ lab, target, onClose }: ExportDialogProps
 }
 
 interface ConfigurationExportProps extends Omit<ExportDialogProps, 'onClose'> {
-  readonly all: readonly Exporter<never>[]
+  readonly all: readonly Exporter<Params>[]
 }
 
 /** A system offers its YAML first, and the formats of one service or call at a time. */
@@ -119,7 +120,7 @@ function ConfigurationExport({ lab, all, target: wanted }: ConfigurationExportPr
   )
 }
 
-function ExportedFile({ lab, target }: { readonly lab: AnyLab; readonly target: Exporter<never> }) {
+function ExportedFile({ lab, target }: { readonly lab: AnyLab; readonly target: Exporter<Params> }) {
   const { values } = useSettings(lab)
   const name = useImportedNames((names) => names[lab.id])
   const side = useEditedRun() === 'second' ? 'B' : 'A'

@@ -4,7 +4,7 @@ import { findViewTab } from '../../../../contract/display/layout.ts'
 import { fillTemplate } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { LessonStep, SlideFigure } from '../../../../contract/lesson-step.ts'
-import type { Param } from '../../../../contract/param.ts'
+import { getParam } from '../../../../contract/param.ts'
 import { formatSettings } from '../../../../course/model/claim.ts'
 import { listStepControls, narrowParam } from '../../../../course/model/step-move.ts'
 import { findStepDiagram, findStepPicture } from '../../../../course/model/step-screen.ts'
@@ -42,7 +42,7 @@ const MAX_CHOICE_ROW = 80
 /** Returns the lab with a step's only choice as a row of buttons, because the room cannot see into a closed menu. */
 function withOpenChoices(lab: AnyLab, step: LessonStep): AnyLab {
   const [control, ...others] = listStepControls(step)
-  const param = control && narrowParam(lab.params[control.param] as Param, control)
+  const param = control && narrowParam(getParam(lab, control.param), control)
   if (!control || others.length > 0 || param?.kind !== 'choice') return lab
   const length = Object.values(param.options).reduce((sum, { label }) => sum + label.length + 4, 0)
   if (length > MAX_CHOICE_ROW) return lab

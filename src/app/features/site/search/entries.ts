@@ -107,7 +107,7 @@ function codeEntries(lab: AnyLab): readonly SearchEntry[] {
 
 /** Lists the keys in a lab's exports. */
 function keysOf({ params }: AnyLab, { exporters }: LabTools): string {
-  const files = exporters.map(({ text }) => text(defaults(params as Params) as never)).join('\n')
+  const files = exporters.map(({ text }) => text(defaults(params as Params))).join('\n')
   return [...new Set(extractKeys(files))].join()
 }
 

@@ -20,8 +20,8 @@ export function listFixes(symptomCase: SymptomCase): Readonly<Record<'offered' |
     const exporter = findExporter(key)
     if (!exporter) return { ...fix, key, label: fix.name, diff: [] }
     const after = buildScenario(symptomCase, fix.params).params
-    const currentText = findExporter(fix.replaces ?? key)?.text(before as never) ?? ''
-    const diff = diffLines(currentText, exporter.text(after as never))
+    const currentText = findExporter(fix.replaces ?? key)?.text(before) ?? ''
+    const diff = diffLines(currentText, exporter.text(after))
     return { ...fix, key, label: exporter.label, file: renderExport(lab, exporter, after), diff }
   })
   const unsupported = options.filter(({ file }) => file && file.limitations.length > 0)

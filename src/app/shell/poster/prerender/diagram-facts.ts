@@ -14,7 +14,7 @@ import { formatEdgeLabels, type LabDiagram } from '../../../diagram/source.ts'
 import { type DiagramFacts, INCIDENT_SPAN } from '../facts.ts'
 
 export const findOverviewDiagram = (lab: AnyLab, params: ParamValues): LabDiagram =>
-  lab.diagrams.find(({ key }) => key === lab.layout.overviewDiagram(params as never))!
+  lab.diagrams.find(({ key }) => key === lab.layout.overviewDiagram(params))!
 
 /** The arrows that are hidden before any has been taken. */
 export const listUnusedEdges = (diagram: LabDiagram, params: ParamValues): readonly string[] =>
@@ -56,14 +56,14 @@ export type StartRun = (lab: AnyLab, scenario: Scenario) => (time: Millis) => un
 /** Finds the diagram that an incident can bring into the Overview, and the faults of Play that keep it there. */
 export function findIncident(lab: AnyLab, startRun: StartRun): DiagramFacts['incident'] {
   const play = presetScenario(lab, PLAY)
-  const params = play.params as never
-  const world = startRun(lab, play)(0) as never
+  const params = play.params
+  const world = startRun(lab, play)(0)
   const diagram = lab.diagrams.find(({ highlight }) => 'takesOverview' in highlight(world, params, 0))
   if (!diagram) return undefined
   const times = Array.from({ length: INCIDENT_SPAN / 1000 + 1 }, (_, second) => 1000 * second)
   const takesOverview = (act: string): boolean => {
     const advance = startRun(lab, { ...play, acts: [{ at: 0, do: act }] })
-    return times.every((time) => diagram.highlight(advance(time) as never, params, time).takesOverview)
+    return times.every((time) => diagram.highlight(advance(time), params, time).takesOverview)
   }
   const faults = listPlayFaults(lab, play.params).flatMap(({ start }) => start.do ?? [])
   return { diagram: diagram.key, acts: faults.filter(takesOverview) }

@@ -75,7 +75,7 @@ class Player {
     if (signal.aborted || !frame) return
     if (!found?.beats.length) return useWalkthrough.setState({ text: found ? NOTHING : STOPPED })
     const incident = { ...found, from: Math.min(found.from, Number(since ?? Infinity)) }
-    const last = this.#lab.play!.without.label(paramsAt(this.#lab, frame.scenario, incident.to) as never)
+    const last = this.#lab.play!.without.label(paramsAt(this.#lab, frame.scenario, incident.to))
     useWalkthrough.setState({ incident, titles: [...incident.beats.map(({ title }) => title), last] })
     zoomTo(rangeBetween(incident.from, incident.to, this.#lab.sampleInterval))
     const opening = findFirstBeat(incident.chapters, incident.mainChapter ?? 0)

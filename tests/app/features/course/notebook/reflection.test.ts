@@ -5,7 +5,7 @@ import {
   exampleRuns,
   reflectionQuestions,
 } from '../../../../../src/app/features/course/notebook/reflection/questions.ts'
-import { type AnyRun, readAllProbes } from '../../../../../src/experiment/condition.ts'
+import { readAllProbes } from '../../../../../src/experiment/condition.ts'
 import { loadLab } from '../../../../../src/labs/catalog.ts'
 import { simulationSetup, toInterventions } from '../../../../../src/scenario/run.ts'
 import { labIdInLink, readLink } from '../../../../../src/scenario/sharing/codec.ts'
@@ -93,7 +93,7 @@ test.each(Object.keys(exampleRuns) as ExampleRunKey[])(
     if (chart) expect(lab.charts.map((one) => one.key)).toContain(chart)
     const { scenario } = opened.shared
     for (const seed of [scenario.seed, scenario.seed + 1, scenario.seed + 2]) {
-      const run: AnyRun = new Simulation(simulationSetup(lab, { ...scenario, seed }))
+      const run = new Simulation(simulationSetup(lab, { ...scenario, seed }))
       run.plan(toInterventions(lab, scenario))
       const times = [...STOPS.map((second) => second * 1000).filter((time) => time < until), until]
       const readings = times.map((time) => {

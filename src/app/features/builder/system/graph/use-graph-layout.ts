@@ -16,7 +16,7 @@ export function useGraphLayout(data: GraphData, text: string, direction: Directi
   const topology = useMemo(() => JSON.stringify(toTopology(data)), [data])
   const positions = useMemo(() => JSON.stringify([...(parseSystem(text).positions ?? [])]), [text])
   return useMemo(
-    () => layOutGraph(JSON.parse(topology) as Topology, direction, new Map(JSON.parse(positions) as never)),
+    () => layOutGraph(JSON.parse(topology) as Topology, direction, new Map(JSON.parse(positions))),
     [topology, direction, positions],
   )
 }

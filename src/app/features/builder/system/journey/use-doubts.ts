@@ -9,7 +9,7 @@ export function useDoubts(lab: AnyLab): { readonly hasGuesses: boolean; readonly
   const params = useDisplayedRun((state) => state.frame?.params)
   return useMemo(
     () => ({
-      hasGuesses: requireSystem(lab).guesses((params ?? {}) as never).length > 0,
+      hasGuesses: requireSystem(lab).guesses(params ?? {}).length > 0,
       notice: describeGuesses(lab, params ?? {}),
     }),
     [lab, params],

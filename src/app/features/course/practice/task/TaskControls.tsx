@@ -3,7 +3,7 @@ import { DESIGN } from '../../../../../contract/design/design-slot.ts'
 import { formatParamValue, qualifiedLabel } from '../../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import type { StepControl } from '../../../../../contract/lesson-step.ts'
-import { applyDependentBounds, type Param, type ParamValues } from '../../../../../contract/param.ts'
+import { applyDependentBounds, getParam, type Param, type ParamValues } from '../../../../../contract/param.ts'
 import { listStructureChanges } from '../../../../../contract/structure-changes.ts'
 import { listOtherSettings } from '../../../../../course/answers/challenge-answer.ts'
 import { getTaskParam, listTaskControls } from '../../../../../course/answers/task-link.ts'
@@ -25,8 +25,8 @@ function getRunSettings({ lab, task, answer }: Attempt): ParamValues {
 }
 
 /** A challenge accepts any valid value, and in the builder a label names its service. */
-function getParam(lab: AnyLab, { task }: Attempt, control: StepControl): Param {
-  const param: Param = lab.params[control.param]
+function getAttemptParam(lab: AnyLab, { task }: Attempt, control: StepControl): Param {
+  const param = getParam(lab, control.param)
   return task.kind === 'challenge' ? { ...param, label: qualifiedLabel(param) } : getTaskParam(lab, control)
 }
 
@@ -55,7 +55,7 @@ export function TaskControls({ attempt }: { readonly attempt: Attempt }) {
           <OfferedSetting
             key={control.param}
             name={control.param}
-            param={getParam(lab, attempt, control)}
+            param={getAttemptParam(lab, attempt, control)}
             params={params}
             initial={task.starter}
             onChange={(value) => change({ ...answer, [control.param]: value })}
@@ -64,7 +64,7 @@ export function TaskControls({ attempt }: { readonly attempt: Attempt }) {
       {hidden.length > 0 && (
         <p className="note">
           More settings appear when they apply:{' '}
-          {hidden.map((control) => getParam(lab, attempt, control).label).join(', ')}.
+          {hidden.map((control) => getAttemptParam(lab, attempt, control).label).join(', ')}.
         </p>
       )}
       {task.kind === 'challenge' && <OtherSettings lab={lab} task={task} attempt={attempt} />}
@@ -83,7 +83,7 @@ function OtherSettings({ lab, task, attempt: { answer } }: OtherSettingsProps) {
   const changes = listOtherSettings(task, answer).map((name) => {
     if (name === DESIGN) return 'your own design'
     if (name !== SPEC)
-      return `${qualifiedLabel(lab.params[name])}: ${formatParamValue(lab.params[name], answer[name]!)}`
+      return `${qualifiedLabel(getParam(lab, name))}: ${formatParamValue(getParam(lab, name), answer[name]!)}`
     return listStructureChanges(labOf(lab, task.challenge.fixed as ParamValues), lab).join('; ') || 'an edited system'
   })
   return (

@@ -104,6 +104,7 @@ export function Canvas(props: Props) {
   const subject = useMemo(() => scene && design && draft && findSubject(scene, design, draft), [scene, design, draft])
   useFocusReturn(canvas, scene, editor)
   const warned = useMarks(canvas, scene, props)
+  const definition = installed.partRegistry.diagrams[DESIGN]
   const layOutSteadily = useSteadyLayout(installed, text, lab.designSlot!.review, expected)
   const diagramEditor: DiagramEditor = {
     layOut: isCompact ? () => Promise.resolve(undefined) : layOutSteadily,
@@ -131,7 +132,7 @@ export function Canvas(props: Props) {
           } as React.CSSProperties
         }
         data-grip={gesture?.isDragging ? 'dragging' : hovered?.kind}
-        data-direction={installed.partRegistry.diagrams[DESIGN]?.direction}
+        data-direction={definition?.kind === 'flow' ? definition.direction : undefined}
         onKeyDown={(event) => handleKey(event, editor, scene !== undefined)}
         {...handlers}
       >

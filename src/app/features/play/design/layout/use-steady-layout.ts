@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react'
 import { DESIGN } from '../../../../../contract/design/design-slot.ts'
-import type { AnyLab } from '../../../../../contract/lab.ts'
+import { type AnyLab, getDiagram } from '../../../../../contract/lab.ts'
 import type { DiagramEditor } from '../../../../diagram/diagram-props.ts'
 import { renderSvg } from '../../../../diagram/draw.ts'
 import { createFixedLayout } from '../../../../diagram/fixed-layout.ts'
@@ -14,7 +14,13 @@ import { type Places, placeNodes } from './places.ts'
 export function describeDrawn(lab: AnyLab, parts: DrawnDesign['parts'], notes: DrawnDesign['notes']): DrawnDesign {
   const diagram = lab.diagrams.find(({ key }) => key === DESIGN)!
   const labels = formatEdgeLabels(lab, diagram, getDefaultParams(lab))
-  return { parts, notes, labels, definition: lab.partRegistry.diagrams[DESIGN], source: diagramSource(lab, diagram) }
+  return {
+    parts,
+    notes,
+    labels,
+    definition: getDiagram(lab, DESIGN) as DrawnDesign['definition'],
+    source: diagramSource(lab, diagram),
+  }
 }
 
 /**
