@@ -27,9 +27,18 @@ export interface Cooldown {
   readonly starts: string
 }
 
+/** A test that must hold for some time. “CPU above 70% for 2 min” has the test `CPU > 70%` and the duration `2 min`. */
+export interface LastingTest {
+  readonly test: string
+  readonly duration: string
+  /** The guard that it runs as, which reads a variable that the diagram's author has never seen. */
+  readonly guard: string
+}
+
 /** The meaning of an informal flowchart condition. */
 export interface FlowCondition {
   readonly guard: string
+  readonly lasting?: LastingTest
   /** Assignments that run at the start of the run, before each decision, and when the guard is true or false. */
   readonly setup?: string
   readonly before?: string
@@ -86,6 +95,8 @@ export interface Conventions {
   readonly terms?: DesignWording['conditions']
   /** Returns the nearest rules for a label with a number that the lab cannot test. That number gets a warning. */
   approximate?(arrow: InformalArrow): readonly string[] | undefined
+  /** Returns the tests that must last which an arrow's words may mean, as in “CPU above 70% for 2 min”. */
+  lasting?(words: Words): readonly LastingTest[]
   /** Returns the internal rule that maintains the variable in an arrow's rule, if it has one. */
   upkeep?(rule: string): string | undefined
   /** Returns the rule of an arrow with unclear words, if only one event of the lab can lead between its states. */

@@ -166,6 +166,7 @@ function toTransition(
   return {
     ...edge,
     text: `[${guard}]`,
+    asks: alias ?? words,
     caption: edge.text,
     conditionLine: readBranch(edge.text) === undefined ? line : node.line,
   }

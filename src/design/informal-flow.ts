@@ -24,6 +24,9 @@ const spellRules = (condition: FlowCondition | undefined): string => JSON.string
 const listDecisions = ({ text, to }: OutlineLabel): readonly string[] =>
   to === undefined ? splitActions(text).filter((action) => !parseAssignment(action)) : []
 
+/** The meaning of one edge. `asks` is its guard, or for a No edge the guard of its question. */
+type EdgeCondition = FlowCondition & { readonly asks: string }
+
 /** Returns a decision without its argument: “add” for “add 2”. */
 const verbOf = (decision: string): string => decision.split(' ')[0]!.toLowerCase()
 
@@ -35,7 +38,7 @@ class FlowInterpreter {
   readonly #diagnostics: DiagnosticCollector
   readonly #steps: readonly Words[]
   readonly #literal: ReadonlySet<OutlineLabel>
-  readonly #conditions = new Map<OutlineLabel, FlowCondition>()
+  readonly #conditions = new Map<OutlineLabel, EdgeCondition>()
   /** Nodes at or before a condition that can be evaluated. */
   readonly #deciding = new Set<string>()
 
@@ -225,7 +228,7 @@ class FlowInterpreter {
     return this.#isGuarded(edge) && !this.#conditions.get(edge)?.cooldown
   }
 
-  #findCondition({ caption = '', from }: OutlineLabel, steps = this.#steps): FlowCondition | undefined {
+  #findCondition({ caption = '', from }: OutlineLabel, steps = this.#steps): EdgeCondition | undefined {
     const { vocabulary, variables } = this.#context
     const branch = readBranch(caption)
     if (caption === '' || (branch === undefined && this.#graph.leaving(from).length < 2)) return undefined
@@ -244,14 +247,16 @@ class FlowInterpreter {
     // A design that maintains the variable itself gets only the comparison.
     const isOwn = variables.some(({ name }) => found.before?.startsWith(`${name} =`))
     const { guard, ifTrue = '', ifFalse = '', ...rest }: FlowCondition = isOwn ? { guard: found.guard } : found
+    const asks = isDenied ? `not (${guard})` : guard
     return (branch === false) !== isDenied
       ? {
           ...rest,
+          asks,
           guard: `not (${guard})`,
           ifTrue: ifFalse,
           ...(found.implies && { implies: [found.implies[1], found.implies[0]] }),
         }
-      : { ...rest, guard, ifTrue }
+      : { ...rest, asks, guard, ifTrue }
   }
 
   /** Returns the amount that a node or the steps after it state for a decision, as in “Scale out”, then “Add 2 pods”. */
@@ -347,7 +352,8 @@ class FlowInterpreter {
           this.#isTest(each) &&
           this.#graph.behind(each, (later) => this.#deciding.has(later)).some((later) => this.#intervenes(later)),
       )
-    return edge && (this.#conditions.get(edge)?.guard ?? /\[(.*)\]/.exec(edge.text)![1])
+    if (!edge) return undefined
+    return this.#conditions.get(edge)?.guard ?? (readBranch(edge.caption!) === false ? `not (${edge.asks})` : edge.asks)
   }
 
   /** Where a step fans out to several questions, the flow goes to the first one that intervenes, or else to the first. */
@@ -371,14 +377,18 @@ class FlowInterpreter {
     const siblings = this.#graph.onward(from)
     const usual = siblings.find(({ to }) => this.#deciding.has(to!)) ?? (siblings[0] && this.#findUsualBranch(siblings))
     const isChosen = own ? siblings.length === 1 : fixed === undefined ? edge === usual : readBranch(caption) === fixed
-    const event = from === this.#graph.start ? Object.keys(this.#context.vocabulary.events)[0] : ''
-    return isChosen && siblings.includes(edge) ? { ...edge, text: `${event} []` } : { ...edge, inert: 'no effect' }
+    return isChosen && siblings.includes(edge) ? this.#withGuard(edge, '') : { ...edge, inert: 'no effect' }
+  }
+
+  /** Gives an edge a rule such as `[else]`. An edge out of the first box also gets the event: `request [else]`. */
+  #withGuard(edge: OutlineLabel, guard: string, actions = ''): OutlineLabel {
+    const event = edge.from === this.#graph.start ? Object.keys(this.#context.vocabulary.events)[0] : ''
+    return { ...edge, text: `${event} [${guard}]${actions}`, asks: guard }
   }
 
   #readEdge(edge: OutlineLabel, isFormal: boolean): OutlineLabel {
     const { caption = '', from, line } = edge
     const note = (message: string, rule: string): void => this.#diagnostics.addReading(line, message, rule, caption)
-    const event = from === this.#graph.start ? Object.keys(this.#context.vocabulary.events)[0] : ''
     const { label, shape } = this.#flow.boxes.get(from)!
     // In a task, a flowchart of rules runs exactly as it is drawn, and so does its mistake.
     if (isFormal && this.#context.vocabulary.isTask) return edge
@@ -388,12 +398,14 @@ class FlowInterpreter {
     }
     const condition = this.#conditions.get(edge)
     if (condition) {
-      const rule = `[${condition.guard}]${condition.ifTrue ? ` / ${condition.ifTrue}` : ''}`
+      const { asks, guard, ifTrue, lasting } = condition
+      const actions = ifTrue ? ` / ${ifTrue}` : ''
+      const rule = `[${guard}]${actions}`
       note(
         `“${readBranch(caption) === undefined ? caption : `${label} ${caption}`}” is interpreted as “${rule}”.`,
         rule,
       )
-      return { ...edge, text: `${event} ${rule}` }
+      return { ...this.#withGuard(edge, guard, actions), asks, ...(lasting && { lasting: [lasting] }) }
     }
     if (this.#literal.has(edge)) return edge
     const siblings = this.#graph.onward(from)
@@ -401,7 +413,7 @@ class FlowInterpreter {
     const parallel = isBesideGuard ? undefined : this.#findParallelGuard(edge, siblings)
     if (parallel) {
       note(`The questions after “${label}” are asked in turn, so this arrow runs as “[${parallel}]”.`, `[${parallel}]`)
-      return { ...edge, text: `${event} [${parallel}]` }
+      return this.#withGuard(edge, parallel)
     }
     if (isFormal) return edge
     // The compiler reports a second Yes or No as a duplicate. Its question is not at fault.
@@ -409,7 +421,7 @@ class FlowInterpreter {
     const isElse = /^(else|otherwise|default|)$/i.test(caption)
     if (isBesideGuard && !isElse && !this.#isRemainder(edge)) return this.#ask(edge)
     if (isBesideGuard && !isElse) note(`“${caption}” is interpreted as “[else]”.`, '[else]')
-    if (isBesideGuard) return { ...edge, text: `${event} [else]` }
+    if (isBesideGuard) return this.#withGuard(edge, 'else')
     const onward = siblings.find(({ to }) => this.#deciding.has(to!))
     const isPast = this.#deciding.size > 0 && !this.#deciding.has(from)
     const hasComparison = /[<>≤≥]=? ?\d/.test(`${label} ${caption}`.replace(/<br ?\/?>/g, ''))
@@ -420,7 +432,7 @@ class FlowInterpreter {
         `“${label}” is not simulated, so this branch is ${isTaken ? 'always' : 'never'} taken.`,
         isTaken ? 'always' : 'never',
       )
-    return isTaken ? { ...edge, text: `${event} []` } : { ...edge, inert: 'no effect' }
+    return isTaken ? this.#withGuard(edge, '') : { ...edge, inert: 'no effect' }
   }
 
   /** True for the one branch that the conditions beside it leave over, such as “Normal”, if it changes nothing. */

@@ -259,9 +259,11 @@ class StateInterpreter {
 
   /** Returns a transition for each rule, and the internal rules that maintain their variables. */
   #withRules(label: OutlineLabel, rules: readonly string[]): readonly OutlineLabel[] {
-    const upkeep = rules.flatMap((rule) => this.#context.vocabulary.conventions.upkeep?.(rule) ?? [])
+    const { conventions } = this.#context.vocabulary
+    const upkeep = rules.flatMap((rule) => conventions.upkeep?.(rule) ?? [])
+    const lasting = splitAlternatives(label.text).flatMap((part) => conventions.lasting?.(readWords(part)) ?? [])
     return [
-      ...rules.map((rule) => ({ ...label, text: rule, words: label.text })),
+      ...rules.map((rule) => ({ ...label, text: rule, words: label.text, lasting })),
       ...upkeep.map((rule) => ({ line: label.line, from: label.from, text: rule })),
     ]
   }

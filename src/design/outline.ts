@@ -1,6 +1,7 @@
 import { dropControlCharacters } from '../base/text.ts'
 import { joinLabelLines } from '../contract/design/label-lines.ts'
 import type { NodeShape } from '../machine/flow.ts'
+import type { LastingTest } from './conventions.ts'
 import type { Design, DesignVocabulary } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { findTrigger } from './rule.ts'
@@ -46,6 +47,10 @@ export interface OutlineLabel extends SourceLine, Worded {
   /** For a flowchart edge: its original label, and the line that holds its condition. */
   readonly caption?: string
   readonly conditionLine?: number
+  /** For a flowchart edge: what it asks. Both edges of “Tokens left?” have `tokens >= cost`, which No's rule negates. */
+  readonly asks?: string
+  /** The tests that must last which its words stand for. */
+  readonly lasting?: readonly LastingTest[]
   /** True for the rule that a state gets from its conventional name. */
   readonly isImplied?: boolean
   /** Set for an arrow that is drawn with this remark but never fires. */

@@ -81,13 +81,6 @@ function draftState({ design, outline, vocabulary, written }: ReadDesign, box: O
   }
 }
 
-/** Returns the guard of a flowchart's edge. For a No edge, that is the guard of its question. */
-function readGuard({ caption = '', text }: OutlineLabel): string {
-  const guard = /\[(.*)\]/.exec(text)?.[1] ?? ''
-  if (readBranch(caption) !== false || guard === '') return guard
-  return /^not \((.*)\)$/.exec(guard)?.[1] ?? `not (${guard})`
-}
-
 type BoxReading = Pick<RowDraft, 'rules' | 'text'>
 
 /** Reads the edges that answer one question, or the one edge that has a condition as its label. */
@@ -103,10 +96,11 @@ function readBranches({ design, outline, vocabulary }: ReadDesign, edges: readon
   }
   const [taken] = outline.labels.filter((edge) => isOwn(edge) && fires(design, edge))
   if (!taken) return { rules: [] }
-  const branch = readBranch(taken.caption!)
+  const { asks = '', caption = '' } = taken
+  const branch = readBranch(caption)
   // A bare quantity, such as “5 minutes”, is a valid guard that compares nothing.
-  if (/^[\d.]+ ?[a-z]+$/.test(readGuard(taken))) return { rules: [], text: 'always taken, without waiting' }
-  if (readGuard(taken) !== '') return { rules: [readGuard(taken)] }
+  if (/^[\d.]+ ?[a-z]+$/.test(asks)) return { rules: [], text: 'always taken, without waiting' }
+  if (asks !== '') return { rules: [asks] }
   if (branch === undefined) return { rules: [], text: 'always taken' }
   return branch ? { rules: ['Yes'], text: 'always yes' } : { rules: ['No'], text: 'always no' }
 }
@@ -181,12 +175,10 @@ function toSentences({ kind, rules }: Pick<RowDraft, 'kind' | 'rules'>, vocabula
   )
 }
 
-/** Replaces the arithmetic of a condition that must last with the test that it times. */
+/** Replaces the guard of a test that must last with “CPU > 70% and that has been true for 2 min”. */
 function spellLasting(guard: string, { labels }: ReadDesign['outline']): string {
-  const [, test, since, duration] = /^(?:\((.*)\) and min\()?now - (\w+LastFalseAt)\b.* >= (.*)$/.exec(guard) ?? []
-  const upkeep = new RegExp(String.raw`max\(${since}, \(not \((.*)\)\) \* now`)
-  const timed = test ?? upkeep.exec(labels.map(({ text }) => text).join('\n'))?.[1]
-  return timed ? `${timed} and that has been true for ${duration}` : guard
+  const found = labels.flatMap(({ lasting = [] }) => lasting).find((each) => each.guard === guard)
+  return found ? `${found.test} and that has been true for ${found.duration}` : guard
 }
 
 /** Returns rules in plain words. Those that differ only in their event are told together. */

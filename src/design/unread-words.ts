@@ -78,26 +78,27 @@ function findLostTest({ text }: Words, rules: string): string | undefined {
 }
 
 /** Returns the rules that a condition runs as. A question has those of its arrows. */
-function listOwnRules({ kind, line, part, text }: DrawnText, rules: readonly OutlineLabel[]): readonly string[] {
+function listOwnRules({ kind, line, part, text }: DrawnText, rules: readonly OutlineLabel[]): readonly OutlineLabel[] {
   const isOwn = (rule: OutlineLabel): boolean =>
     rule.from === part.from && (part.to ? rule.line === line && rule.to === part.to : rule.to !== undefined)
   const own = kind === 'condition' ? rules.filter(isOwn) : []
-  return own.map((rule) => rule.text.trim()).filter((rule) => WAITS.test(text) || !/\[(?:else)?\]$/.test(rule))
+  return own.filter((rule) => WAITS.test(text) || !/\[(?:else)?\]$/.test(rule.text.trim()))
 }
 
 /** Warns about a number or a comparison that a condition's rules lack. `upkeep` maintains their variables. */
 function reportUncovered(
   { line, part, text }: DrawnText,
-  own: readonly string[],
+  labels: readonly OutlineLabel[],
   upkeep: readonly string[],
   diagnostics: DiagnosticCollector,
 ): void {
+  const own = labels.map((label) => label.text.trim())
   const condition = readCondition(text)
   const computed = own.some((rule) => /[+*×-]/.test(rule))
     ? undefined
     : ARITHMETIC.exec(text.replace(/<br ?\/?>/g, ', '))?.[0]
   // A condition that must last is compared in the rule that keeps its time.
-  const tests = own.some((rule) => rule.includes('LastFalseAt')) ? [...own, ...upkeep] : own
+  const tests = labels.some(({ lasting = [] }) => lasting.length > 0) ? [...own, ...upkeep] : own
   const lost =
     computed ?? findUnused(condition.quantities, [...own, ...upkeep]) ?? findLostTest(condition, tests.join(' '))
   if (!lost) return
@@ -133,7 +134,7 @@ export function reportUnreadWords(
     const { line, part, text } = drawn
     if (diagnostics.hasFault(part, line, text)) continue
     const own = listOwnRules(drawn, sources ?? rules)
-    if (own.includes(text) || resolveAlias(text.replace(/\?$/, ''), vocabulary)) continue
+    if (own.some((rule) => rule.text.trim() === text) || resolveAlias(text.replace(/\?$/, ''), vocabulary)) continue
     const unused = describeUnused(drawn, all)
     if (unused) diagnostics.warn(line, unused, { parts: [part] })
     else if (own.length > 0) reportUncovered(drawn, own, upkeep, diagnostics)

@@ -1,16 +1,36 @@
-import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
+import { AT_ONCE, type Conventions, type InformalArrow, type LastingTest } from '../../../design/conventions.ts'
 import type { Words } from '../../../design/words.ts'
 import { amount, condition, DOWN, decisions, limits, pause, testLasting, UP } from './flow-conventions.ts'
 import { backlogGuard, loadGuard } from './load-guard.ts'
 
-/** Returns the guard of an arrow. A test that must last counts from when it last failed, or from the state's entry. */
+/** Replaces a level of CPU with the target's tolerance: `CPU > 10%` becomes `CPU > upper`. */
+const toTolerance = (rule: string): string =>
+  rule.replace(/(?<=CPU >=? )[\d.]+%/, 'upper').replace(/(?<=CPU <=? )[\d.]+%/, 'lower')
+
+/**
+ * Reads “CPU < 30% for 10 min”, first as it is written and then with the percentage as a tolerance. The time counts
+ * from when the test last failed, or from the state's entry.
+ */
+function lasting({ text }: Words): readonly LastingTest[] {
+  const { duration, guard = '', since } = testLasting(text) ?? {}
+  if (!duration) return []
+  return [guard, toTolerance(guard)].map((test) => ({
+    test,
+    duration,
+    guard: `(${test}) and min(now - ${since}, in state) >= ${duration}`,
+  }))
+}
+
+/** Returns the guard of an arrow, such as `CPU > upper` for “high load”. */
 function findGuard(words: Words, rises: boolean | undefined): string | undefined {
-  const { duration, guard, since } = testLasting(words.text) ?? {}
-  if (duration) return `(${guard}) and min(now - ${since}, in state) >= ${duration}`
+  const [timed] = lasting(words)
+  if (timed) return timed.guard
+  const { guard } = testLasting(words.text) ?? {}
   if (guard && / (?:and|or) /.test(guard)) return guard
   return backlogGuard(words) ?? loadGuard(words, rises) ?? guard
 }
 
+/** Returns the rule that keeps a lasting test's time. It reads the rule's text, which a `%% rule:` line may have given. */
 function upkeep(rule: string): string | undefined {
   const [, guard, since] = /\[(.*) and min\(now - (\w+), in state/.exec(rule) ?? []
   return since && `evaluation [not ${guard}] / ${since} = now`
@@ -64,13 +84,14 @@ export const conventions: Conventions = {
     Evaluating: { names: /^(?:evaluat|check|analy[sz])/ },
   },
   transition,
+  lasting,
   upkeep,
   // In “above the target by 10%”, the percentage is a tolerance, and not a level of CPU.
   doubt: (rule, { words }) =>
     words.percent &&
     /target.*\bby\b|% (?:above|below|over|under).*target/.test(words.text) &&
     /CPU [<>]=? [\d.]+%/.test(rule)
-      ? { rules: [rule.replace(/(?<=CPU >=? )[\d.]+%/, 'upper').replace(/(?<=CPU <=? )[\d.]+%/, 'lower')] }
+      ? { rules: [toTolerance(rule)] }
       : undefined,
   terms: { 'now >= cooldownEnd': 'no cooldown is running' },
   trial: { presets: ['morning'], until: 1_800_000 },

@@ -135,14 +135,14 @@ function testMetrics(label: string): string | undefined {
 }
 
 /** A test of the metrics, the time for which it must hold, and the variable that has the time when it last did not. */
-interface LastingTest {
+interface MetricsTest {
   readonly guard: string
   readonly duration: string | undefined
   readonly since: string
 }
 
 /** Interprets a test of the metrics that may have to last, as in “CPU < 30% for 10 min”. */
-export function testLasting(text: string): LastingTest | undefined {
+export function testLasting(text: string): MetricsTest | undefined {
   const [lasting = ''] = /(?:[ ,(]+(?:for|sustained) |(?<=%)[ ,(]+(?=\d+ ?[sm])).*?(?=,? and\b|$)/.exec(text) ?? []
   const { duration } = readWords(lasting)
   const guard = testMetrics(duration ? text.replace(lasting, '') : text)
@@ -161,5 +161,6 @@ export function condition(words: Words, _: Words, steps: readonly Words[]): Flow
   const { duration, guard, since } = testLasting(text) ?? {}
   if (guard === undefined) return undefined
   if (!duration) return { guard, isEnforced: guard.startsWith('instances') }
-  return { guard: `now - ${since} >= ${duration}`, before: `${since} = max(${since}, (not (${guard})) * now)` }
+  const lasting = { test: guard, duration, guard: `now - ${since} >= ${duration}` }
+  return { guard: lasting.guard, lasting, before: `${since} = max(${since}, (not (${guard})) * now)` }
 }
