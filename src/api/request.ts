@@ -219,14 +219,15 @@ function describeDiagnostic(diagnostic: Diagnostic, rows: readonly ReadingRow[])
 }
 
 function describeQuestion(
-  { figure, preset, subject, until, values }: DesignQuestion,
+  { changes, figure, preset, subject, until, values }: DesignQuestion,
   rows: readonly ReadingRow[],
 ): string {
   const { doubt, line, rules } = rows.find((row) => row.subject === subject)!
   const { other, own, question } = doubt!
+  const changed = changes.length > 0 ? ` with ${changes.join(' and ')}` : ''
   return (
     `Line ${line} of the design: Warning: ${question} ${figure} in ${formatDuration(until)} of the preset ` +
-    `“${preset}”: ${values[0]} as it runs now (${own}), or ${values[1]} (${other.text}). ` +
+    `“${preset}”${changed}: ${values[0]} as it runs now (${own}), or ${values[1]} (${other.text}). ` +
     `To settle it, add “${writeAnswer(subject, rules)}” or “${writeAnswer(subject, other.rules)}”.`
   )
 }

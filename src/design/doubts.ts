@@ -21,7 +21,8 @@ export interface ReadDesign {
 
 const triggerOf = (rule: string): string => rule.toLowerCase().split(/ ?[[/]|(?<=^after) /)[0]!
 
-function findRole({ outline, vocabulary }: ReadDesign, name: string | undefined): string | undefined {
+/** Returns the conventional state that a state stands for, such as Open for Tripped. */
+export function findRole({ outline, vocabulary }: ReadDesign, name: string | undefined): string | undefined {
   const box = outline.boxes.get(name ?? '')
   return box && roleOf(outline.boxes.get(box.outer ?? '') ?? box, vocabulary.conventions)
 }

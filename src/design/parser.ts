@@ -143,14 +143,15 @@ function checkDesign({ design, outline, vocabulary }: ReadDesign, diagnostics: D
 
 /** Warns where an informal diagram says something else than it does. */
 function checkWords(
-  { design, outline, vocabulary }: ReadDesign,
+  read: ReadDesign,
   texts: readonly DrawnText[],
   isInterpreted: boolean,
   diagnostics: DiagnosticCollector,
 ): void {
+  const { design, outline, vocabulary } = read
   if (!isInterpreted && !outline.flowchart && !outline.isDerived) return
   if (!outline.isDerived && isInterpreted) reportUnmeantOutcomes(design, outline, texts, vocabulary, diagnostics)
-  reportUnreadWords(texts, outline, vocabulary, diagnostics)
+  reportUnreadWords(read, texts, diagnostics)
   if (outline.flowchart) reportUnreadParts(design, outline, vocabulary, diagnostics)
 }
 

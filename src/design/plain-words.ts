@@ -4,7 +4,7 @@ export const anyOf = (...patterns: readonly RegExp[]): RegExp =>
 
 const ENTITIES: Readonly<Record<string, string>> = { gt: '>', lt: '<', ge: '>=', le: '<=' }
 
-/** Converts a label or name to lower-case words, without markup, quotes and emoji. */
+/** Converts a label or name to lower-case words without markup: `failureCount ≥ <b>5</b>` to “failure count >= 5”. */
 export const toPlainWords = (label: string): string =>
   label
     .replace(/<br ?\/?>|\\n/gi, ', ')
@@ -23,11 +23,15 @@ export const toPlainWords = (label: string): string =>
 const DENIAL =
   /\b(?:without|never|regardless of|ignoring|skip(?:ping)?) ([^,/()]*)|\b(?:no longer|not yet|no|not) (\w+)/g
 
-/** Removes from plain words whatever they deny. */
+/** Removes from plain words whatever they deny: “release without a check” becomes “release”. */
 export const dropDenied = (text: string): string => text.replace(DENIAL, '').trim()
 
-/** Turns the denials in plain words into statements. */
-const affirmDenied = (text: string): string => text.replace(DENIAL, '$1$2')
+/** Turns the denials in plain words into statements: “lease never expires” becomes “lease expires”. */
+export const affirmDenied = (text: string): string => text.replace(DENIAL, '$1$2').replace(/\bnon /g, '')
+
+/** Lists the denials in plain words, each up to the end of its clause: “not counting timeouts”, “non fatal errors”. */
+export const listDenials = (text: string): readonly string[] =>
+  text.match(/\b(?:no(?! more than)|not|non|never|without) [^,/()]+/g) ?? []
 
 /** Whether a label's meaning was read from the very words that it denies, as “expires” in “lease never expires”. */
 export const ignoresDenial = (text: string, readsAlike: (other: string) => boolean): boolean =>

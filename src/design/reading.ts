@@ -13,9 +13,10 @@ import { findReachableStates } from './lint.ts'
 import type { OutlineLabel, OutlineState } from './outline.ts'
 import { readRule } from './parts.ts'
 import { resolveAlias, splitActions } from './rule.ts'
+import { readWords } from './words.ts'
 
 /** A row before its rules are put into words. `text` replaces those words. */
-type RowDraft = Omit<ReadingRow, 'text' | 'sentences' | 'doubt'> & {
+type RowDraft = Omit<ReadingRow, 'text' | 'sentences' | 'doubt' | 'quantities'> & {
   readonly text?: string | undefined
   readonly isAnswered: boolean
 }
@@ -222,6 +223,7 @@ function completeRow(read: ReadDesign, draft: RowDraft, boxWording: DesignWordin
     ...fields,
     kind,
     words: oneLine(draft.words),
+    quantities: readWords(draft.words).quantities,
     text: shown,
     sentences: toSentences(draft, read.vocabulary),
   }

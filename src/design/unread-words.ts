@@ -1,9 +1,12 @@
 // Compares an informal diagram's text with the rules that it runs as. It does not matter which convention wrote them.
-import type { DesignVocabulary } from './design.ts'
+import type { DrawnPart } from '../contract/design/design-parts.ts'
+import { findDecision } from './conventional-words.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
+import { findRole, type ReadDesign } from './doubts.ts'
 import type { DrawnText } from './drawn-text.ts'
-import type { DiagramOutline, OutlineLabel } from './outline.ts'
-import { anyOf } from './plain-words.ts'
+import type { OutlineLabel } from './outline.ts'
+import { anyOf, ignoresDenial, toPlainWords } from './plain-words.ts'
+import { findDroppedQualifier, findException } from './qualifiers.ts'
 import { resolveAlias } from './rule.ts'
 import { listQuantities, readWords, toMillis, type Words } from './words.ts'
 
@@ -53,14 +56,14 @@ function isSetting(quantity: string, text: string): boolean {
   return new RegExp(String.raw`${before}${quantity}(?!\d)|\b${quantity}${after}`).test(text)
 }
 
-/** Returns the part of a label that says when its arrow is taken. */
-function readCondition(label: string): Words {
+/** Returns the clauses that say when an arrow is taken: “probe fails” for “Probe fails / restart the timer”. */
+function readCondition(label: string): string {
   const [first = '', ...others] = readWords(label.replace(COUNTER_RESET, 'reset'))
     .text.replace(ARGUMENTS, '')
     .split(/[,()/]| (?:and|then|to|&+|\+) /)
     .map((clause) => clause.trim())
   const narrowing = others.filter((clause) => !SIDE_EFFECT.test(clause) || TESTS_SOMETHING.test(clause))
-  return readWords([first, ...narrowing].join(', ').replace(IDIOMS, ''))
+  return [first, ...narrowing].join(', ')
 }
 
 function findUnused(quantities: readonly (string | undefined)[], rules: readonly string[]): string | undefined {
@@ -85,29 +88,62 @@ function listOwnRules({ kind, line, part, text }: DrawnText, rules: readonly Out
   return own.filter((rule) => WAITS.test(text) || !/\[(?:else)?\]$/.test(rule.text.trim()))
 }
 
-/** Warns about a number or a comparison that a condition's rules lack. `upkeep` maintains their variables. */
-function reportUncovered(
-  { line, part, text }: DrawnText,
+/** Returns what a part would run as if it had other words. The result is only for comparing two wordings. */
+function readAs(read: ReadDesign, { from, to }: DrawnPart, text: string): string {
+  const { outline } = read
+  const { conventions } = read.vocabulary
+  const words = readWords(text)
+  if (outline.isDerived) return `${words.outcome} ${words.comparison}`
+  if (outline.flowchart) {
+    const question = to ? readWords(outline.boxes.get(from)!.label) : words
+    const test = (each: string) => conventions.condition?.(readWords(each), question, [])?.guard
+    // A flowchart reverses a question whose denial the lab's conventions ignore, such as “Bucket not empty?”.
+    return `${test(text)} ${ignoresDenial(text, (other) => test(other) === test(text))}`
+  }
+  const [source, target] = [from, to].map((name) => findRole(read, name))
+  return `${conventions.transition({ words, from: source, to: target, isLoop: from === to, resetsOnSuccess: false })}`
+}
+
+/**
+ * Returns a number, a comparison or a qualifier that a condition's rules lack, such as “age < 9” in “depth < 9 and
+ * age < 9”. `upkeep` maintains their variables.
+ */
+function findUncovered(
+  read: ReadDesign,
+  { part, text }: DrawnText,
   labels: readonly OutlineLabel[],
   upkeep: readonly string[],
-  diagnostics: DiagnosticCollector,
-): void {
-  const own = labels.map((label) => label.text.trim())
-  const condition = readCondition(text)
-  const computed = own.some((rule) => /[+*×-]/.test(rule))
+): string | undefined {
+  const rules = labels.map((label) => label.text.trim())
+  const clauses = readCondition(text)
+  const condition = readWords(clauses.replace(IDIOMS, ''))
+  const computed = rules.some((rule) => /[+*×-]/.test(rule))
     ? undefined
     : ARITHMETIC.exec(text.replace(/<br ?\/?>/g, ', '))?.[0]
   // A condition that must last is compared in the rule that keeps its time.
-  const tests = labels.some(({ lasting = [] }) => lasting.length > 0) ? [...own, ...upkeep] : own
+  const tests = labels.some(({ lasting = [] }) => lasting.length > 0) ? [...rules, ...upkeep] : rules
   const lost =
-    computed ?? findUnused(condition.quantities, [...own, ...upkeep]) ?? findLostTest(condition, tests.join(' '))
-  if (!lost) return
-  const rule = own[0]!.endsWith('[]') ? 'always' : own[0]
-  const message = `“${text}” runs as “${rule}”, which does not cover “${lost}”. Remove that, or choose another rule.`
-  diagnostics.warn(line, message, { parts: [part] })
+    computed ?? findUnused(condition.quantities, [...rules, ...upkeep]) ?? findLostTest(condition, tests.join(' '))
+  const isLiteral = !read.outline.isDerived && labels.some(({ asks }) => asks === text.replace(/\?$/, ''))
+  if (lost || isLiteral) return lost
+  return findDroppedQualifier({
+    text: clauses.replace(/\b1 consecutive/, '1'),
+    rules: tests,
+    slot: read.vocabulary.component,
+    names: part.to ? `${part.from} ${part.to}` : '',
+    readsAlike: (other) => readAs(read, part, other) === readAs(read, part, clauses),
+  })
 }
 
-/** Describes a setting or a formula that none of the rules has. */
+/** Describes an exception in a box or a note that names a decision, as in “Reject only writes”, unless a guard has it. */
+function describeException({ outline, vocabulary }: ReadDesign, { kind, part, text }: DrawnText): string | undefined {
+  const decision = kind === 'condition' || part.to ? undefined : findDecision(vocabulary.conventions, text)
+  const isGuarded = outline.labels.some((rule) => rule.from === part.from && !rule.to && rule.text.includes('['))
+  const exception = decision && !isGuarded && findException(toPlainWords(text))
+  return exception ? `No rule covers “${exception}” in “${text}”. Make it a condition, or remove it.` : undefined
+}
+
+/** Describes a setting or a formula that none of the rules has, such as the 7 in a note “at most 7 calls”. */
 function describeUnused({ kind, text }: DrawnText, all: readonly string[]): string | undefined {
   const { namedPeriod, quantities, text: plain } = readWords(text)
   const [, term = /^/] = BOUNDS.find(([words]) => kind === 'remark' && words.test(plain)) ?? []
@@ -118,25 +154,31 @@ function describeUnused({ kind, text }: DrawnText, all: readonly string[]): stri
   return unused && `No rule uses the ${unused} in “${text}”. Move it into a rule, or remove it.`
 }
 
-/** Warns about each number that no rule has, and each test of a condition that its own rules lack. */
+/** Warns about each number that no rule has, and each test or qualifier of a condition that its own rules lack. */
 export function reportUnreadWords(
+  read: ReadDesign,
   texts: readonly DrawnText[],
-  { labels, sources, start }: DiagramOutline,
-  vocabulary: DesignVocabulary,
   diagnostics: DiagnosticCollector,
 ): void {
+  const { labels, sources, start } = read.outline
   const rules = [start!, ...labels].filter(({ inert }) => !inert)
   // A state's description stays among its labels, but has no action.
   const running = rules.filter(({ text, to }) => to !== undefined || /(?<!<br ?)\//.test(text))
   const all = running.map(({ text }) => text)
   const upkeep = running.flatMap(({ text, to }) => (to === undefined ? text : []))
+  const describeUncovered = (drawn: DrawnText, own: readonly OutlineLabel[]): string | undefined => {
+    const lost = own.length > 0 ? findUncovered(read, drawn, own, upkeep) : undefined
+    if (!lost) return undefined
+    const rule = own[0]!.text.endsWith('[]') ? 'always' : own[0]!.text.trim()
+    return `“${drawn.text}” runs as “${rule}”, which does not cover “${lost}”. Remove that, or choose another rule.`
+  }
   for (const drawn of texts) {
     const { line, part, text } = drawn
     if (diagnostics.hasFault(part, line, text)) continue
     const own = listOwnRules(drawn, sources ?? rules)
-    if (own.some((rule) => rule.text.trim() === text) || resolveAlias(text.replace(/\?$/, ''), vocabulary)) continue
-    const unused = describeUnused(drawn, all)
-    if (unused) diagnostics.warn(line, unused, { parts: [part] })
-    else if (own.length > 0) reportUncovered(drawn, own, upkeep, diagnostics)
+    if (own.some((rule) => rule.text.trim() === text) || resolveAlias(text.replace(/\?$/, ''), read.vocabulary))
+      continue
+    const message = describeUnused(drawn, all) ?? describeUncovered(drawn, own) ?? describeException(read, drawn)
+    if (message) diagnostics.warn(line, message, { parts: [part] })
   }
 }

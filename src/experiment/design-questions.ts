@@ -1,10 +1,11 @@
 // Runs each guess about an informal diagram beside its nearest alternative, and asks about those that change the outcome.
 import type { Millis } from '../base/units.ts'
 import { type ReadingRow, withAnswer } from '../contract/design/design-reading.ts'
+import { designOf } from '../contract/design/design-slot.ts'
 import { type ComparisonRow, listComparisonRows, toCompared } from '../contract/display/comparison-table.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
-import { presetScenario, type Scenario, withDesign } from '../scenario/scenario.ts'
+import { presetScenario, type Scenario, withDesign, withSettings } from '../scenario/scenario.ts'
 import { startRun } from './condition.ts'
 
 /** A guess that matters, with the two runs that show it. */
@@ -15,6 +16,8 @@ export interface DesignQuestion {
   readonly figure: string
   readonly values: readonly [own: string, other: string]
   readonly preset: string
+  /** How the runs differ from that preset: “serverErrors=0.1”, or “crash node=1” for a fault that was moved. */
+  readonly changes: readonly string[]
   /** The run with the guess. The other one differs only in its design. */
   readonly scenario: Scenario
   readonly otherDesign: string
@@ -32,6 +35,16 @@ function findMaterialRow(lab: AnyLab, own: RunOutcome, other: RunOutcome): Compa
   })
 }
 
+const listPairs = (values: object): readonly string[] => Object.entries(values).map((pair) => pair.join('='))
+
+function listChanges(lab: AnyLab, { acts, params }: Scenario, settings: object = {}): readonly string[] {
+  const { actTargets } = lab.designSlot!.selectedBy(designOf(params))
+  const moved = acts.flatMap(({ do: act = '' }) =>
+    actTargets[act] ? [act, ...listPairs(actTargets[act])].join(' ') : [],
+  )
+  return [...listPairs(settings), ...new Set(moved)]
+}
+
 /** Lists the rows that have a plausible alternative, each with the design that has that meaning instead. */
 export function listAlternatives(lab: AnyLab, text: string): readonly { row: ReadingRow; design: string }[] {
   const { review } = lab.designSlot!
@@ -42,14 +55,16 @@ export function listAlternatives(lab: AnyLab, text: string): readonly { row: Rea
 
 /** Yields the question of each alternative, or undefined if it changes little in all of the slot's trial runs. */
 export function* askAboutDesign(lab: AnyLab, text: string): Generator<DesignQuestion | undefined> {
-  const { presets = [], until = 0 } = lab.designSlot!.review(text).reading?.trial ?? {}
+  const { presets = [], settings = {}, until = 0 } = lab.designSlot!.review(text).reading?.trial ?? {}
   const without = lab.play!.without as Without
   const measure = (scenario: Scenario): RunOutcome => {
     const run = startRun(lab, scenario)
     run.advance({ time: until, event: Infinity })
     return toCompared(lab, readOutcome(without, run))
   }
-  const scenarios = presets.map((preset) => withDesign(lab, presetScenario(lab, preset), text))
+  const scenarios = presets.map((preset) =>
+    withDesign(lab, withSettings(presetScenario(lab, preset), settings[preset] ?? {}), text),
+  )
   const outcomes: RunOutcome[] = []
   const ask = (subject: string, otherDesign: string): DesignQuestion | undefined => {
     for (const [index, scenario] of scenarios.entries()) {
@@ -57,7 +72,9 @@ export function* askAboutDesign(lab: AnyLab, text: string): Generator<DesignQues
       const found = findMaterialRow(lab, outcomes[index], measure(withDesign(lab, scenario, otherDesign)))
       if (!found) continue
       const values = [found.own, found.other] as const
-      return { subject, figure: found.label, values, preset: presets[index]!, scenario, otherDesign, until }
+      const preset = presets[index]!
+      const changes = listChanges(lab, scenario, settings[preset])
+      return { subject, figure: found.label, values, preset, changes, scenario, otherDesign, until }
     }
     return undefined
   }

@@ -20,6 +20,8 @@ export interface ReadingRow extends Meaning {
   /** The author's words, and for an arrow the names of its ends. */
   readonly words: string
   readonly ends?: string
+  /** The numbers in those words, as a rule writes them: `5` and `60 s` for “five errors in 60 seconds”. */
+  readonly quantities: readonly string[]
   /** What a `%% rule:` line calls it. Undefined for a state that has rules of its own. */
   readonly subject: string | undefined
   readonly status: 'exact' | 'guessed' | 'unread'
@@ -38,6 +40,8 @@ export interface ReadingRow extends Meaning {
 /** The runs in which two readings are compared: a lab's presets, each up to the same time. */
 export interface ReadingTrial {
   readonly presets: readonly string[]
+  /** Changes to a preset's settings, by its key. */
+  readonly settings?: Readonly<Record<string, Readonly<Record<string, number>>>>
   readonly until: Millis
 }
 

@@ -19,6 +19,7 @@ function rateRule({ words, from }: InformalArrow, outcome: NamedOutcome): string
   return `[${rate} ${comparison} ${bound} and successes + failures >= ${enough}]`
 }
 
+/** Reads a count. “5 consecutive failures within 60 s” needs five in a row, the first of them at most 60 s ago. */
 function countRule({ words, from, resetsOnSuccess }: InformalArrow, outcome: NamedOutcome): string {
   const { comparison = '>=', count, isConsecutive, minimum, text } = words
   const isPlural = /\b(?:probes|calls|requests|tests|trials|checks|attempts|all)\b/.test(text)
@@ -43,7 +44,9 @@ function countRule({ words, from, resetsOnSuccess }: InformalArrow, outcome: Nam
         ? 'recent failures'
         : counter
   const bound = count ?? (outcome === 'success' ? 'probesToClose' : 'failuresToOpen')
-  return `${outcome} [${value} ${comparison} ${bound}${minimum ? ` and successes + failures >= ${minimum}` : ''}]`
+  const values = isConsecutive && windowOf(words) ? [`${counter} in a row`, value] : [value]
+  const tests = values.map((each) => `${each} ${comparison} ${bound}`)
+  return `${outcome} [${tests.join(' and ')}${minimum ? ` and successes + failures >= ${minimum}` : ''}]`
 }
 
 /** An open breaker sends no calls, so only time can move it on. */
@@ -101,6 +104,13 @@ const doubt: Conventions['doubt'] = (rule, { from, to, words }): Doubt | undefin
       labels: ['one', 'as many as the failure threshold'],
       rules: ['failure [recent failures >= failuresToOpen]'],
     }
+  const [streak] = /failures in a row \S+ \S+ and (?=failures within)/.exec(rule) ?? []
+  if (streak)
+    return {
+      question: 'Which failures count?',
+      labels: ['only consecutive ones', `all within ${words.period ?? `the last ${words.sample} calls`}`],
+      rules: [rule.replace(streak, '')],
+    }
   if (!rule.startsWith('failure [recent failures')) return undefined
   return {
     question: 'Which failures count?',
@@ -134,7 +144,8 @@ export const conventions: Conventions = {
   },
   transition,
   doubt,
-  trial: { presets: ['outage'], until: 60_000 },
+  // Rules that count failures differently agree in an outage, and differ under scattered errors.
+  trial: { presets: ['outage', 'play'], settings: { play: { serverErrors: 0.1 } }, until: 60_000 },
   terms: {
     'successes + failures >= {5}': '{} calls have completed',
     'probes > 0': 'probes are limited',

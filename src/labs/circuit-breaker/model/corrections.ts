@@ -52,4 +52,9 @@ export const corrections: readonly Correction<typeof params>[] = [
   codeCorrection(7, ['windowCalls', 'failuresToOpen', 'minimumCalls', 'openWait', 'probes', 'probesToClose']),
   readingCorrection(8),
   proseCorrection(9),
+  {
+    semantics: 10,
+    description: 'In a design, a label such as “5 consecutive failures within 60 s” now counts only failures in a row.',
+    affects: (run) => run.hasDesign,
+  },
 ]

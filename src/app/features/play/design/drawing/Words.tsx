@@ -196,7 +196,7 @@ export function ClauseList({
           source={source}
           phrases={phrasesOf(design.slot)[part]}
           choices={source === '' ? choices : [{ value: '', label: `Remove this ${noun}` }, ...choices]}
-          onChange={(value) => set(chooseClause(clauses, index, value))}
+          onChange={(value) => set(chooseClause(clauses, index, value, sentence.stated))}
           onAmount={(next) => set(clauses.with(index, next))}
         />
       </Fragment>

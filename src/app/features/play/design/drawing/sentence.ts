@@ -9,6 +9,7 @@ import {
   splitGuard,
   splitQuantity,
   startPhrase,
+  writeClause,
 } from '../../../../../contract/design/design-wording.ts'
 
 /** A design that can run, with its slot and its elements. */
@@ -26,6 +27,8 @@ export interface Sentence {
   readonly trigger: string | undefined
   readonly conditions: readonly string[]
   readonly actions: readonly string[]
+  /** The numbers in the label that this sentence gives a meaning, such as `5` and `60 s`. */
+  readonly stated?: readonly string[]
 }
 
 /** One entry of a menu in a sentence. */
@@ -135,15 +138,43 @@ export function listActions(design: EditedDesign, { trigger, actions }: Sentence
     .map((choice) => ({ ...choice, group: isDecision(choice.value) ? 'Decide' : 'Update' }))
 }
 
+const kindOfAmount = (amount: string): string | undefined => splitQuantity(amount)?.unit.replace(/[a-z]+/, 'time')
+
+/**
+ * Returns a chosen phrase with the number of the clause that it replaces, if both are counts, times or percentages.
+ * After `recent failures > 5`, the choice `failures in a row >= {3}` gives `failures in a row > 5`.
+ * Otherwise it takes one of the numbers that the author has `stated`.
+ */
+function carryAmount(key: string, replaced = '', stated: readonly string[] = []): string {
+  const chosen = readClause(startPhrase(key), { [key]: '' })
+  if (!chosen?.amount) return startPhrase(key)
+  const kind = kindOfAmount(chosen.amount)
+  const [, comparison = '', own] = /(?:([<>]=?) ?| )([\d.]+ ?(?:ms|s|min|h|%)?)$/.exec(replaced) ?? []
+  const amount = [own ?? [], stated].flat().find((each) => kindOfAmount(each) === kind) ?? chosen.amount
+  const isSameDirection = amount === own && comparison[0] === chosen.comparison[0]
+  return writeClause({ ...chosen, amount, ...(isSameDirection && { comparison }) })
+}
+
 /** Applies one of `listTriggers`. A decision is dropped if the new trigger asks for none. */
 export function chooseTrigger(sentence: Sentence, value: string, slot: Slot): Sentence {
-  const conditions = sentence.conditions.slice(sentence.trigger === '' ? 1 : 0)
+  const isEventless = sentence.trigger === ''
+  const replaced = isEventless ? sentence.conditions[0] : sentence.trigger
+  const conditions = sentence.conditions.slice(Number(isEventless))
   if (value.startsWith(AS_SOON_AS))
-    return { ...sentence, trigger: '', conditions: [startPhrase(value.slice(AS_SOON_AS.length)), ...conditions] }
+    return {
+      ...sentence,
+      trigger: '',
+      conditions: [carryAmount(value.slice(AS_SOON_AS.length), replaced, sentence.stated), ...conditions],
+    }
   const actions = sentence.actions.filter((action) => canDecide(value, slot) || !isDecision(action))
-  return { trigger: startPhrase(value), conditions, actions }
+  return { ...sentence, trigger: carryAmount(value, replaced, sentence.stated), conditions, actions }
 }
 
 /** Puts a choice at `index`, which may be the end of the list. An empty value removes the clause. */
-export const chooseClause = (clauses: readonly string[], index: number, value: string): readonly string[] =>
-  clauses.toSpliced(index, 1, ...(value === '' ? [] : [startPhrase(value)]))
+export const chooseClause = (
+  clauses: readonly string[],
+  index: number,
+  value: string,
+  stated?: readonly string[],
+): readonly string[] =>
+  clauses.toSpliced(index, 1, ...(value === '' ? [] : [carryAmount(value, clauses[index], stated)]))

@@ -62,9 +62,14 @@ function Question({ row: { doubt, rules }, trial, onAnswer }: QuestionProps) {
   )
 }
 
-function summarize({ asked, questions: { job }, reading: { rows } }: Props): string {
+function summarize({ asked, questions: { job }, reading: { rows }, warnings }: Props): string {
   const unread = rows.filter((row) => row.status === 'unread' && !asked.includes(row)).length
-  const open = [asked.length > 0 && formatCount(asked.length, 'questions'), unread > 0 && `${unread} unread`]
+  const warned = rows.filter((row) => row.status !== 'unread' && warnings.some((each) => isAbout(each, row))).length
+  const open = [
+    asked.length > 0 && formatCount(asked.length, 'questions'),
+    unread > 0 && `${unread} unread`,
+    warned > 0 && formatCount(warned, 'warnings'),
+  ]
   return job.running ? 'Testing the guesses…' : open.filter(Boolean).join(', ') || 'No questions'
 }
 

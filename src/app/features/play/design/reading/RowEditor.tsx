@@ -37,11 +37,12 @@ const focusFirstList = (form: HTMLFormElement | null): void => form?.querySelect
 
 /** The editor's lists for one row. An arrow or a state can have several rules. */
 export function RowEditor({ design, row, onAnswer, onClose }: Props) {
-  const blank = {
+  const blank: Sentence = {
     ...BLANK_SENTENCE,
+    stated: row.quantities,
     trigger: { transition: undefined, state: design.slot.question, condition: '', step: '' }[row.kind],
   }
-  const read = row.sentences.map((rule) => readSentence(rule, design.slot))
+  const read = row.sentences.map((rule): Sentence => ({ ...readSentence(rule, design.slot), stated: row.quantities }))
   const [sentences, setSentences] = useState(read.length > 0 ? read : [blank])
   const [problem, setProblem] = useState<string>()
   const submit = (event: React.SyntheticEvent): void => {
