@@ -1,3 +1,4 @@
+import { sum } from '../base/math.ts'
 import { formatDuration, formatQuantity, formatTimestamp, type Millis } from '../base/units.ts'
 import { describeGoal, serializeCondition } from '../contract/condition.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -19,7 +20,7 @@ import type { Budget } from '../sim/budget.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 import { watchEarlierMiss } from './earlier-misses.ts'
 import { watchLaterMiss } from './later-misses.ts'
-import { followRun, MIN_LOOK_AHEAD, PERIODS, planLookAhead } from './look-ahead.ts'
+import { followRun, MIN_LOOK_AHEAD, MIN_LOOK_AHEAD_CALLS, PERIODS, planLookAhead } from './look-ahead.ts'
 import type { RunRequest } from './request.ts'
 import { extendUntilSettled } from './run-length.ts'
 import { limitReplay, reachWithin } from './story-replays.ts'
@@ -29,6 +30,9 @@ import type { GoalGap } from './types.ts'
 
 /** The time since a recovery is measured on the trial's seeds until they have had this many events. */
 const RECOVERY_EVENTS = 1_000_000
+
+/** A trial with fewer calls says little about how calls fare. */
+const MIN_TRIAL_CALLS = 10
 
 function findOmitted(lab: AnyLab, run: AnySimulation, goal: Goal): GoalGap | undefined {
   const { combined, omits, percentile, unit } = lab.probes[goal.probe]!
@@ -93,7 +97,7 @@ export function* findGoalGaps(
   scenarios: readonly Scenario[],
   goals: readonly Goal[],
   printedEnd: Millis,
-  { utilization }: LabTools,
+  { callProbes, utilization }: LabTools,
   budget: Budget,
 ): Resumable<readonly (readonly GoalGap[])[]> {
   const { lab, shared } = request
@@ -113,6 +117,10 @@ export function* findGoalGaps(
   const reach = (time: Millis) => reachWithin(run, { time, event: Infinity }, budget)
   if (!(yield* reach(shared.trial.until))) return []
 
+  const countCalls = (): number => (callProbes ? sum(callProbes.map((key) => readProbe(lab, run, key))) : Infinity)
+  const calls = countCalls()
+  const fewCalls: GoalGap | undefined =
+    calls < MIN_TRIAL_CALLS ? { kind: 'fewCalls', at: run.now, value: calls } : undefined
   const hasOwnGoal = ({ omits, use }: GoalGap): boolean => goals.some(({ probe }) => [use, omits].includes(probe))
   const gaps: GoalGap[][] = []
   for (const [i, goal] of goals.entries()) {
@@ -120,18 +128,24 @@ export function* findGoalGaps(
     const earlier = measure()[i]!.passed ? watches[i]?.findGap() : undefined
     const needsDuration = earlier && covers === 'now' && !wholeRun
     const use = needsDuration ? yield* suggestDuration(request, scenarios, goal, earlier.at, budget) : wholeRun
-    const found = [earlier && { ...earlier, ...(use && { use }) }, findOmitted(lab, run, goal)]
+    const found = [
+      earlier && { ...earlier, ...(use && { use }) },
+      findOmitted(lab, run, goal),
+      canBeMissedLater(lab, goal) ? fewCalls : undefined,
+    ]
     gaps.push(found.flatMap((gap) => (gap && !hasOwnGoal(gap) ? gap : [])))
   }
 
   const { lastAct, presetEnd, timer, timerEnd } = planLookAhead(request, scenario)
   const horizon = Math.max(timerEnd, PERIODS * Math.max(run.now, printedEnd, presetEnd))
-  const open = new Map(goals.map((goal, i) => [i, watchLaterMiss(lab, run, goal, horizon)]))
+  const isNear = (): boolean => run.now <= horizon || countCalls() < MIN_LOOK_AHEAD_CALLS
+  const open = new Map(goals.map((goal, i) => [i, watchLaterMiss(lab, run, goal, isNear)]))
   function addLaterMisses(indices: readonly number[] = [...open.keys()]): void {
     for (const i of indices) {
       const { passed, unfinished, value } = measure()[i]!
       if (passed) continue
-      gaps[i]!.unshift({ kind: 'later', at: run.now, value: unfinished || !Number.isFinite(value) ? null : value })
+      const later: GoalGap = { kind: 'later', at: run.now, value: unfinished || !Number.isFinite(value) ? null : value }
+      gaps[i] = [later, ...gaps[i]!.filter((gap) => gap !== fewCalls)]
       open.delete(i)
     }
   }
@@ -176,6 +190,8 @@ export function describeGoalGap({ lab, notation, shared }: RunRequest, goal: Goa
       `${passed}, but the load exceeds the capacity by at least ${formatQuantity(value! - 1, 'share')}, ` +
       `and the run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
     )
+  if (kind === 'fewCalls')
+    return `${passed}, but the run of ${formatDuration(at)} counted only ${formatQuantity(value ?? 0, 'calls')}. Use ${until} for a longer run.`
   const amount = value === null ? 'no result' : formatQuantity(value, lab.probes[omits ?? goal.probe]!.unit)
   const advice =
     use === undefined

@@ -1,4 +1,3 @@
-import type { Millis } from '../base/units.ts'
 import { UNFINISHED } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
@@ -7,7 +6,7 @@ import type { AnySimulation } from '../sim/simulation.ts'
 
 // A long enough run misses almost any goal, by chance or by its length alone. These rules keep the misses that show a change.
 
-/** Checkpoints in a row at which a level must miss its goal, before and after the horizon. */
+/** Checkpoints in a row at which a level must miss its goal, while the settings can still act and afterwards. */
 const STREAK = { near: 3, far: 10 }
 /** A total has changed its pace if it grows this many times as fast in one period as in another. */
 const SPEED_UP = 2
@@ -16,9 +15,9 @@ const MIN_OUTCOMES = 10
 
 /**
  * Call this at the end of the trial, and the result at each later checkpoint. It tells whether the goal is missed for a
- * reason that the trial did not show. `horizon` is the time within which the settings are expected to act.
+ * reason that the trial did not show. `isNear` holds while the settings can still be expected to act.
  */
-export function watchLaterMiss(lab: AnyLab, run: AnySimulation, goal: Goal, horizon: Millis): () => boolean {
+export function watchLaterMiss(lab: AnyLab, run: AnySimulation, goal: Goal, isNear: () => boolean): () => boolean {
   const { covers, unfinished, unit } = lab.probes[goal.probe]!
   const read = () => ({ at: run.now, value: readVerdictValue(lab, run, goal) })
   const trial = read()
@@ -28,10 +27,9 @@ export function watchLaterMiss(lab: AnyLab, run: AnySimulation, goal: Goal, hori
   const findHalfway = () => history.findLast(({ at }) => at <= run.now / 2) ?? trial
 
   function hasSpedUp(value: number): boolean {
-    const isNear = run.now <= horizon
-    const before = isNear ? trial : findHalfway()
+    const before = isNear() ? trial : findHalfway()
     const expected = (before.value * run.now) / Math.max(1, before.at)
-    return value > SPEED_UP * expected + (isNear ? 0 : MIN_OUTCOMES)
+    return value > SPEED_UP * expected + (isNear() ? 0 : MIN_OUTCOMES)
   }
 
   /** A total that passes its bound and then levels off belongs to an incident that outlasted the trial. */
@@ -47,7 +45,7 @@ export function watchLaterMiss(lab: AnyLab, run: AnySimulation, goal: Goal, hori
     streak = isKnown && !isWithinGoal(goal, value) ? streak + 1 : 0
     if (streak === 0) return false
     if (covers === 'total') return hasSpedUp(value) || hasLevelledOff(value)
-    if (run.now <= horizon) return streak >= STREAK.near
+    if (isNear()) return streak >= STREAK.near
     // A peak keeps every chance event.
     return streak >= STREAK.far && (covers === 'now' || unit === 'share' || value === UNFINISHED)
   }

@@ -15,6 +15,8 @@ import { limitReplay, reachWithin } from './story-replays.ts'
 export const PERIODS = 10
 /** A bucket or a queue can take far longer to fill than any timer. A run with few events is followed for this long. */
 export const MIN_LOOK_AHEAD: Millis = 24 * 3_600_000
+/** The settings cannot act without calls, so under a low load they are given the time for this many. */
+export const MIN_LOOK_AHEAD_CALLS = 500
 /** Further events for a run whose timers are longer than its preset's. They take about a second. */
 const TIMER_EVENTS = 1_000_000
 /** The run is examined whenever it has grown by this factor. */

@@ -173,8 +173,9 @@ export interface GoalGap {
    * the goal at `at`. `omitted`: the probe leaves out `value` outcomes, which the probe `omits` counts.
    * `unreached`: the search for a later miss stopped at `at`, before the duration `value` of `setting` had elapsed.
    * `overloaded`: it stopped at `at`, while the load was `value` times the capacity.
+   * `fewCalls`: the trial of length `at` had only `value` calls.
    */
-  readonly kind: 'later' | 'earlier' | 'omitted' | 'unreached' | 'overloaded'
+  readonly kind: 'later' | 'earlier' | 'omitted' | 'unreached' | 'overloaded' | 'fewCalls'
   readonly at: number
   readonly value: number | null
   readonly omits?: string

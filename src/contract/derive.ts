@@ -54,7 +54,7 @@ export function defineDerivedLab({ example, compile, ...shared }: LabFamily): Sy
     }
     const { lab, diagnostics } = compile(text)
     if (!lab) return { diagnostics }
-    const loadTools = () => Promise.resolve({ exporters: lab.exporters })
+    const loadTools = () => Promise.resolve({ exporters: lab.exporters, callProbes: ['usefulWork', 'lostWork'] })
     const params = { ...lab.params, [SPEC]: specParam(text) }
     return { lab: { ...lab, ...shared, presets, params, derive, loadTools, loadChallenges }, diagnostics }
   }

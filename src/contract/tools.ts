@@ -18,6 +18,8 @@ export interface LabTools<P extends Params = Params> {
    * a slight overload can take longer to show than a goal's trial lasts.
    */
   readonly utilization?: (params: Values<P>) => number
+  /** The probes whose sum counts the calls or requests so far. A goal that passes on a handful of them says so. */
+  readonly callProbes?: readonly string[]
   /** Loads the published results that the simulation is compared with. */
   readonly loadTheory?: () => Promise<readonly Theory[]>
 }

@@ -12,6 +12,7 @@ const play = (lab: string) => `--lab ${lab} --preset play`
 const gapsOf = async (options: string) => JSON.parse((await sim(`${options} --json`)).stdout).goals[0].uncovered
 const SPIKE = '--lab autoscaling --preset spike'
 const QUEUE = await toLink({ system: throttled })
+const SPARSE = await toLink({ system: 'traffic: { to: api, rate: 0.05 }\nservices: { api: {} }' })
 
 describe('a passed goal', () => {
   test.each([
@@ -94,6 +95,34 @@ describe('a passed goal', () => {
     expect(at).toBeGreaterThan(300_000)
   })
 
+  test.each([
+    [
+      '--set profile=opossum --set minimumCalls=0 --set arrivalRate=0.05 --set connectionErrors=10%',
+      'falseOpens:atMost:0',
+    ],
+    ['--set arrivalRate=0.01 --set connectionErrors=3%', 'failed:atMost:0'],
+  ])('is followed for enough calls under a low load: %s', async (settings, goal) => {
+    const options = `${play('circuit-breaker')} ${settings} --goal ${goal} --seeds 1`
+    const { status, stdout } = await sim(`${options} --json`)
+    const [{ uncovered }] = JSON.parse(stdout).goals
+    expect([status, uncovered]).toMatchObject([0, [{ kind: 'later' }]])
+    expect((await sim(`${options} --until ${uncovered[0].at}`)).status).toBe(5)
+  })
+
+  test.each([
+    [`${play('circuit-breaker')} --set arrivalRate=0.3`, 'opens'],
+    [`${play('circuit-breaker')} --set arrivalRate=0`, 'opens'],
+    [`${play('api-gateway')} --set arrivalRate=0.1`, 'failed'],
+    [`${SPARSE} --until 1m`, 'lostWork'],
+  ])('says that it had only a handful of calls (%#)', async (scenario, probe) => {
+    const { status, stderr } = await sim(`${scenario} --goal ${probe}:atMost:0 --seeds 1`)
+    expect([status, stderr]).toEqual([0, expect.stringMatching(/counted only \d calls?\. Use --until/)])
+  })
+
+  test.each(['opens:atMost:0 --until 1m', 'calls:atLeast:0'])('needs no more calls for %s', async (goal) => {
+    expect(await gapsOf(`${play('circuit-breaker')} --set arrivalRate=0.3 --seeds 1 --goal ${goal}`)).toBeUndefined()
+  })
+
   test('on a percentile names the waits that timed out', async () => {
     const options = `${play('distributed-lock')} --set ttl=60s --act 10s:crash --until 1m --goal runP95:atMost:2000`
     expect(await gapsOf(`${options} --seeds 1`)).toContainEqual({
@@ -145,7 +174,12 @@ describe('a passed goal', () => {
   )
 
   test('names only probes that exist', async () => {
-    for (const { id, probes } of [compile(throttled), ...(await loadLabs())]) {
+    for (const { id, loadTools, probes } of [compile(throttled), ...(await loadLabs())]) {
+      const { callProbes = [] } = await loadTools()
+      expect(
+        callProbes.filter((key) => !['usage', 'total'].includes(probes[key]?.covers)),
+        id,
+      ).toEqual([])
       const named = Object.values(probes).flatMap((own) => [own.wholeRun, own.omits, own.combined, own.percentile?.of])
       expect(
         named.filter((key) => key !== undefined && !(key in probes)),

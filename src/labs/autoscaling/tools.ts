@@ -36,6 +36,7 @@ export const sweepMaps: readonly SweepMap<typeof params>[] = [
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['arrived'],
   exporters: scalingExporters,
   importers,
   maps: sweepMaps,

@@ -6,6 +6,7 @@ import type { params } from './params/index.ts'
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['sent'],
   exporters,
   importers,
   loadTheory: async () => (await import('./theory/index.ts')).backpressureTheory,

@@ -7,6 +7,7 @@ import type { params } from './params/index.ts'
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['offered'],
   exporters: callPolicyExporters,
   importers,
   loadTheory: async () => (await import('./theory.ts')).theory,

@@ -30,6 +30,7 @@ export const rollbackProbabilityCurve: OutcomeCurve<typeof params> = {
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['calls'],
   exporters,
   importers,
   curves: [rollbackProbabilityCurve],

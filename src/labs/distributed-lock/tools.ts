@@ -30,6 +30,7 @@ export const violationSearches: readonly Search<typeof params>[] = [
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['requests'],
   exporters: lockExporters,
   importers,
   searches: violationSearches,

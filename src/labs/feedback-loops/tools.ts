@@ -32,6 +32,7 @@ export const recoverySweepMap: SweepMap<typeof params> = {
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['calls'],
   exporters,
   maps: [recoverySweepMap],
   loadTheory: async () => (await import('./theory.ts')).theory,

@@ -34,6 +34,7 @@ export const sweepMaps: readonly SweepMap<typeof params>[] = [
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['calls'],
   exporters,
   importers,
   maps: sweepMaps,

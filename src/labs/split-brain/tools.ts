@@ -80,6 +80,7 @@ export const violationSearches: readonly Search<typeof params>[] = [
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['asked'],
   exporters,
   importers,
   maps: sweepMaps,

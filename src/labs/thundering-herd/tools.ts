@@ -22,6 +22,7 @@ export const violationSearches: readonly Search<typeof params>[] = [
 
 /** The tools that load on demand. */
 export const tools: LabTools<typeof params> = {
+  callProbes: ['reads'],
   exporters,
   importers,
   searches: violationSearches,
