@@ -45,6 +45,11 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   readonly effect?: string
   /** What follows the gesture, as it reads after "watch": "the breaker open". */
   readonly watch: string
+  /**
+   * The `key` of the rule in the lab's `beats.ts` that tells the event which `watch` names. The guide stops there. A step
+   * that names a state, such as "the count settle", needs none, because the guide stops at the step's end.
+   */
+  readonly event?: string
   /** Ends the step, once the run has shown what `watch` promises. */
   until(seen: Observation<P>): boolean
   /** The virtual time after the gesture before the hint asks for the next one. An earlier gesture counts all the same. */

@@ -1,5 +1,8 @@
 import type { LabBeats } from '../contract/beats.ts'
 import type { BeatsQuery } from '../explain/beats/index.ts'
+import type { planStops, StopsQuery } from '../explain/guide/look-ahead.ts'
+import type { StopPlan } from '../explain/guide/stops.ts'
+import type { ExperimentLog } from '../explain/hint/log.ts'
 import type { RecordedRun } from '../explain/recorded-run.ts'
 import type { Incident } from '../explain/types.ts'
 
@@ -25,4 +28,21 @@ export const narrate: Narrator = (recorded, query) => {
   const narrator = narrators.get(recorded.lab.id)
   if (!narrator) throw new Error('The beats of this lab have not been loaded.')
   return narrator(recorded, query)
+}
+
+let planner: typeof planStops | undefined
+
+/** Loads what finds the guide's stops in a lab. */
+export async function loadGuide(id: string): Promise<void> {
+  planner = (await Promise.all([import('../explain/guide/look-ahead.ts'), loadNarrator(id)]))[0].planStops
+}
+
+/** Finds the guide's stops. If its code could not be loaded, the run plays on without any. */
+export function* findStops(
+  recorded: RecordedRun,
+  log: ExperimentLog | undefined,
+  query: StopsQuery,
+): Generator<void, StopPlan> {
+  const declared = loadedBeats.get(recorded.lab.id)
+  return planner && log && declared ? yield* planner(recorded, log, declared, query) : { stops: [] }
 }

@@ -7,7 +7,7 @@ import { loadExplainer } from '../explain/why-loader.ts'
 import { loadInterpreter, loadLabCore } from '../labs/catalog.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
 import type { TraceEvidence } from '../system/import/trace-evidence.ts'
-import { loadNarrator } from './beats-loader.ts'
+import { loadGuide, loadNarrator } from './beats-loader.ts'
 import type { BreakingPointsJob, ClassJob, DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
@@ -52,6 +52,7 @@ async function respond(request: Request): Promise<void> {
     if (request.kind === 'why' || request.kind === 'recipe') await loadExplainer().catch(failToLoad)
     const needsBeats = request.kind === 'beats' || (request.kind === 'why' && Boolean(request.received?.length))
     if (needsBeats && newest) await loadNarrator(newest.scenario.lab).catch(failToLoad)
+    await fetchGuide(request)
     if (request.kind === 'open') post({ id: request.id, begun: true })
     const frame = session.handle(request)
     post(omitUnchangedSettings(frame, newest))
@@ -62,6 +63,14 @@ async function respond(request: Request): Promise<void> {
   } catch (error) {
     post({ id: request.id, failed: reason(error) })
   }
+}
+
+/** Only `stops` waits for the guide's code. A failure leaves the run without stops. */
+function fetchGuide(request: Request): Promise<void> | undefined {
+  const isNeeded = request.kind === 'stops'
+  if (!newest || !(isNeeded || (request.kind === 'inspect' && request.preloadsGuide))) return undefined
+  const loading = loadGuide(newest.scenario.lab).catch(() => undefined)
+  return isNeeded ? loading : undefined
 }
 
 async function handleJob(job: Job): Promise<void> {

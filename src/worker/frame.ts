@@ -40,7 +40,7 @@ export interface ActiveRun {
 
 /** The command-specific fields of a response frame. */
 export interface CommandOutcome
-  extends Pick<Frame, 'recipe' | 'requests' | 'trace' | 'step' | 'incidentStart' | 'incident'> {
+  extends Pick<Frame, 'recipe' | 'requests' | 'trace' | 'step' | 'incidentStart' | 'incident' | 'stopPlan'> {
   /** Whether to include the digest in the frame. */
   readonly digest: boolean
   readonly behind?: boolean
@@ -96,6 +96,7 @@ export function buildFrame(
     ...(done.step ? { step: done.step } : {}),
     ...(done.incidentStart === undefined ? {} : { incidentStart: done.incidentStart }),
     ...(done.incident ? { incident: done.incident } : {}),
+    ...(done.stopPlan && { stopPlan: done.stopPlan }),
     ...(done.why ? { why: done.why } : {}),
     ...(done.recipe ? { recipe: done.recipe } : {}),
     ...(done.requests ? { requests: done.requests } : {}),

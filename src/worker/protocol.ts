@@ -23,6 +23,8 @@ import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
 import type { BeatsQuery } from '../explain/beats/index.ts'
 import type { ComparedIncident, ComparisonBeat } from '../explain/comparison-beat.ts'
+import type { StopsQuery } from '../explain/guide/look-ahead.ts'
+import type { StopPlan } from '../explain/guide/stops.ts'
 import type { Recipe, RecipeQuestion } from '../explain/recipe/types.ts'
 import type { Incident, WhyExplanation } from '../explain/types.ts'
 import type { Tone } from '../machine/part.ts'
@@ -46,6 +48,7 @@ export type { PresetResult } from '../course/check/preset-result.ts'
 export type { DesignQuestion } from '../experiment/design-questions.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
 export type { ComparisonBeat } from '../explain/comparison-beat.ts'
+export type { Stop, StopPlan } from '../explain/guide/stops.ts'
 export type { Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
 export type { Beat, Chapter, Incident, WhyExplanation } from '../explain/types.ts'
 export type { Position } from '../sim/model.ts'
@@ -121,6 +124,8 @@ export type Command =
   | ({ readonly kind: 'recipe'; readonly search: number; readonly budget: Millis } & RecipeQuestion)
   /** Tells an incident in beats, without moving the run. */
   | ({ readonly kind: 'beats'; readonly budget?: Millis } & BeatsQuery)
+  /** Finds where the guide stops after the latest action, without moving the run. */
+  | ({ readonly kind: 'stops'; readonly budget?: Millis } & StopsQuery)
   /** Lists the requests that completed shortly before the current position, if the lab has a tracer. */
   | { readonly kind: 'requests' }
   /** Traces one request up to the furthest position played, if the lab has a tracer. */
@@ -129,8 +134,8 @@ export type Command =
   | { readonly kind: 'resume' }
   /** Cancels the unfinished command and leaves the run at its current position. */
   | { readonly kind: 'cancel' }
-  /** Returns a new frame with the digest and, optionally, the full log. */
-  | { readonly kind: 'inspect'; readonly log?: boolean }
+  /** Returns a new frame with the digest and, optionally, the full log. With `preloadsGuide`, the code for `stops` begins to load. */
+  | { readonly kind: 'inspect'; readonly log?: boolean; readonly preloadsGuide?: boolean }
 
 /** A command with an ID that the response echoes, and the optional chart window and view to include. */
 export type Request = Command & {
@@ -308,6 +313,8 @@ export interface Frame {
   readonly incidentStart?: Millis
   /** The response to `beats`. */
   readonly incident?: Incident
+  /** The response to `stops`. */
+  readonly stopPlan?: StopPlan
   /** The path so far of the latest request or message that the user sent by hand. */
   readonly tracked?: readonly TrackedStop[]
   /** The values of the shown probes, so that metrics and legends describe the same instant as the picture. */

@@ -22,7 +22,7 @@ import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { SeekableRun } from '../sim/seekable-run.ts'
-import { loadedBeats, narrate } from './beats-loader.ts'
+import { findStops, loadedBeats, narrate } from './beats-loader.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
 import type { Command, CommandProgress, Frame, Recipe, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
@@ -40,6 +40,7 @@ const NOTHING_LEFT = 'This run has no more scheduled events.'
 
 const findingCause: CommandProgress = { what: 'Looking for the setting that makes this run too large' }
 
+const lookingAhead: CommandProgress = { what: 'Looking for the next key event' }
 const findingTransition = (share: number): CommandProgress => ({ what: 'Looking for a transition', share })
 const tracingCauses = (share: number): CommandProgress => ({ what: 'Tracing the causes', share })
 const replayingIncident = (share: number): CommandProgress => ({ what: 'Replaying the incident', share })
@@ -125,6 +126,8 @@ export class Session {
         return this.#ask('why', this.#why(command))
       case 'beats':
         return this.#ask('beats', this.#tellIncident(command))
+      case 'stops':
+        return this.#ask('stops', this.#findStops(command))
       case 'recipe':
         return this.#findRecipe(command)
       case 'requests':
@@ -414,6 +417,11 @@ export class Session {
 
   *#tellIncident(command: Extract<Command, { kind: 'beats' }>): Work {
     return { digest: false, incident: yield* mapProgress(narrate(this.#recorded, command), replayingIncident) }
+  }
+
+  *#findStops(command: Extract<Command, { kind: 'stops' }>): Work {
+    const work = findStops(this.#recorded, this.#current.recorder.experiment, command)
+    return { digest: false, stopPlan: yield* mapProgress(work, () => lookingAhead) }
   }
 
   #findRecipe({ search, ...question }: Extract<Command, { kind: 'recipe' }>): CommandOutcome {

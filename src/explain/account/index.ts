@@ -39,7 +39,7 @@ function findEarlierTrouble(recorded: RecordedRun, { episodes, start }: Incident
   return harm && (!harm.calm || harm.figure) ? 'trouble' : undefined
 }
 
-function toChapterStart(lab: AnyLab, { control, episode, kind, positions, swing }: Action): ChapterStart {
+export function toChapterStart(lab: AnyLab, { control, episode, kind, positions, swing }: Action): ChapterStart {
   const { event, time } = positions[0]!
   const noun = swing ? 'change' : kind === 'repair' ? 'repair' : episode.isFault ? 'fault' : 'action'
   return {

@@ -58,7 +58,7 @@ export interface Observations {
 }
 
 /** Applies a lab's rules to a replay as it plays. */
-class RuleObserver {
+export class RuleObserver {
   readonly #lab: AnyLab
   readonly #narration: Narration
   readonly #copy: AnySimulation
@@ -95,6 +95,11 @@ class RuleObserver {
     this.#calmFrom = calmFrom
     if (!changesStrategy) return
     this.#keys.clear()
+    this.#applied.clear()
+  }
+
+  /** Lets the rules whose state already holds apply again, at the next reading. */
+  forgetApplied(): void {
     this.#applied.clear()
   }
 

@@ -102,6 +102,14 @@ export class ExperimentLog {
     this.#controls = new ExperimentControls(lab, experiment.steps)
   }
 
+  /** Returns a log that goes on from this one's entries, for a copy of its run. */
+  fork(copy: AnySimulation): ExperimentLog {
+    const fork = new ExperimentLog(this.lab, this.experiment, copy, this.#getActs)
+    fork.#entries = [...this.#entries]
+    fork.#unseenFrom = this.#unseenFrom
+    return fork
+  }
+
   /** An act is an event without a cause. */
   handling(_number: number, now: Millis, cause: number): void {
     if (cause === 0 && now < (this.#beforeActs?.time ?? Infinity)) this.#beforeActs = this.#snapshot(now)

@@ -13,7 +13,7 @@ import { type ExperimentLog, type ExperimentStatus, startReplay, USUAL_STEP_TIME
 
 /** After this much playback, the hint names any changed setting, even if `rehearse` succeeds with it. */
 const SUSPICION_TIME = 2 * USUAL_STEP_TIME
-const STEP_TIMEOUT = 3 * USUAL_STEP_TIME
+export const STEP_TIMEOUT = 3 * USUAL_STEP_TIME
 /** A rehearsal holds up a frame, so only this many settings get one. */
 const MAX_REHEARSALS = 6
 /** For the same reason, a rehearsal gives up after this many events. */
@@ -109,12 +109,17 @@ const conclusions = new WeakMap<ExperimentStatus['seen'], Conclusion>()
 /** Returns what the hint shows at the run's position. */
 export function readProgress(log: ExperimentLog, outlineAt: (time: Millis) => IncidentOutline): ExperimentProgress {
   const { experiment, status } = log
+  const { done, seen } = status
+  if (done < experiment.steps.length) return readStepProgress(log, status)
+  const notes = experiment.notes?.(...seen) ?? []
+  if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, seen, outlineAt(seen.at(-1)!.end)))
+  return { done, ...conclusions.get(seen)!, period: seen.at(-1)!.span, began: seen[0]!.start, notes }
+}
+
+/** Like `readProgress`, for a run that has not finished the last step. */
+export function readStepProgress(log: ExperimentLog, status = log.status): ExperimentProgress {
+  const { experiment } = log
   const { done, isEnding, isRestoring = false, miss, isPending, missing, seen, waited } = status
-  if (done === experiment.steps.length) {
-    const notes = experiment.notes?.(...seen) ?? []
-    if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, seen, outlineAt(seen.at(-1)!.end)))
-    return { done, ...conclusions.get(seen)!, period: seen.at(-1)!.span, began: seen[0]!.start, notes }
-  }
   const watchFor = experiment.steps[done - 1]?.watchFor
   if (missing && waited === undefined && watchFor && log.now < seen.at(-1)!.start + watchFor) return { done: done - 1 }
   if (isEnding) return experiment.steps[done]!.watchFor ? { done } : { done, isEnding }

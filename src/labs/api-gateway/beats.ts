@@ -148,7 +148,7 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
           }
         )
       }),
-      onEvent([gates.beforeRefused, gates.afterRefused], { role: 'response', row: 'signal' }, () => ({
+      onEvent([gates.beforeRefused, gates.afterRefused], { key: 'limited', role: 'response', row: 'signal' }, () => ({
         title: 'A rate limit rejected requests.',
         text: 'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. Those never reach the backends.',
       })),
@@ -186,7 +186,7 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
           (countQueuedAttempts(world) > 0 ? ' Requests are queueing at the backends, waiting for a free worker.' : ''),
       })),
       onState(
-        { after: 'ejected', role: 'recovery', object: 'backends' },
+        { key: 'returned', after: 'ejected', role: 'recovery', object: 'backends' },
         (run) =>
           countEjected(run) === 0 && {
             title: 'Every backend is back in use.',

@@ -12,6 +12,7 @@ export const experiment: Experiment<typeof params> = {
       press: 'break',
       or: ['faults'],
       watch: 'its breaker route around it',
+      event: 'ejected',
       until: ({ lasted, value }) => lasted >= 4000 && value('usable') < 4 && value('usable') > 0,
     },
     {
@@ -19,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['arrivalRate', 'noisyRate', 'forgedRate', 'accountsRate'],
       effect: 'add a noisy user',
       watch: 'the rate limit reject the flood',
+      event: 'limited',
       until: ({ growth, lasted }) => lasted >= 3000 && growth('limited') > 0,
     },
     { press: 'calm', ends: 1, watch: 'the rejections end', steady: 'limited', until: ({ lasted }) => lasted >= 1000 },
@@ -27,6 +29,7 @@ export const experiment: Experiment<typeof params> = {
       ends: 0,
       effect: 'heal the backend',
       watch: 'the backend return',
+      event: 'returned',
       steady: 'usable',
       until: ({ lasted, value }) => lasted >= 2000 && value('usable') === 4,
     },

@@ -235,7 +235,7 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
             'Replacements start automatically, but that takes time.',
         }
       }),
-      onCaption(flapping, { role: 'harm', row: 'response' }, () => ({
+      onCaption(flapping, { key: 'flapped', role: 'harm', row: 'response' }, () => ({
         title: 'The autoscaler flapped.',
         text: 'The autoscaler is **flapping**: it has repeatedly added instances and then removed them again.',
       })),

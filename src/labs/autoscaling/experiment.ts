@@ -15,6 +15,7 @@ export const experiment: Experiment<typeof params> = {
       isWarmUp: true,
       effect: 'send 1,500 requests/s',
       watch: 'new instances start',
+      event: 'up',
       steady: 'actions',
       // A surge ends before the count can settle.
       until: ({ growth, lasted, substitute, value }) =>
@@ -29,6 +30,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['lower', 'upper'],
       effect: 'scale down below 75% CPU',
       watch: 'the count go up and down',
+      event: 'flapped',
       until: ({ growth, params: { lower, upper } }) => growth('flaps') >= 4 && upper - lower < NARROW_GAP,
     },
     {

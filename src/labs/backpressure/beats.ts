@@ -277,7 +277,7 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
       ),
       // The queue takes its arrow for this only if the signal arrives before it is full.
       onState(
-        { role: 'response', object: 'producers' },
+        { key: 'slowed', role: 'response', object: 'producers' },
         (run) =>
           reactionOf(run) !== undefined &&
           run.world.producers.some(({ signal }) => signal !== 'green') && {

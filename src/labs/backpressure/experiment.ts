@@ -12,6 +12,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['faults', 'offered', 'burst'],
       effect: 'make the consumer 6× slower',
       watch: 'the producers pause',
+      event: 'slowed',
       until: ({ growth, lasted }) => lasted >= 10_000 && growth('machine.presses') > 0,
     },
     {

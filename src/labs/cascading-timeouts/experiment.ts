@@ -19,6 +19,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['arrivalRate', 'slowShare'],
       effect: 'send 15 requests a second',
       watch: 'every request time out',
+      event: 'abandoned',
       steady: 'answered',
       until: ({ lasted, params: { service }, value }) => lasted >= 3000 && service === 'running' && value('line') >= 5,
     },

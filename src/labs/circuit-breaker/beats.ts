@@ -184,7 +184,7 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
       text: 'A **circuit breaker** counts the calls that fail. It stops calling the backend only when too many do.',
     }),
     rules: [
-      onEvent([machine.opens], { role: 'response', row: 'signal' }, ({ failures, seen }, run) =>
+      onEvent([machine.opens], { key: 'opened', role: 'response', row: 'signal' }, ({ failures, seen }, run) =>
         opened(
           run,
           run.world.milestones.openedBy === 'consecutive'
@@ -208,7 +208,7 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
             }
           : { title: 'A call failed.', text: `A call **failed** ${because(run)}.${counts}` }
       }),
-      onEvent([machine.closes], { role: 'recovery' }, ({ successes }) => ({
+      onEvent([machine.closes], { key: 'closed', role: 'recovery' }, ({ successes }) => ({
         title: 'The breaker closed.',
         text: `${formatCount(successes, 'probes')} succeeded, so the breaker **closed**. Every call goes to the backend again.`,
       })),

@@ -20,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
       effect: 'take the backend down',
       or: ['faults'],
       watch: 'the breaker open and reject calls',
+      event: 'opened',
       until: ({ growth }) => growth('without.rejected') >= 5,
       watchFor: MIN_OUTAGE,
     },
@@ -28,6 +29,7 @@ export const experiment: Experiment<typeof params> = {
       effect: 'restore the backend',
       ends: 0,
       watch: 'probes close the breaker',
+      event: 'closed',
       // Probes can succeed while an error rate is still being lowered.
       until: ({ growth, value }) =>
         growth('machine.closes') > 0 || value('machine.closes') >= value('machine.opens') + value('machine.opensSlow'),

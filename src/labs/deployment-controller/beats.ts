@@ -228,7 +228,7 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
       })),
       onEvent(
         [machine.completes],
-        { after: 'rolledBack', role: 'recovery' },
+        { key: 'promoted', after: 'rolledBack', role: 'recovery' },
         (_, run) =>
           !isFaulty(run) && {
             title: 'A later release succeeded.',

@@ -12,6 +12,7 @@ export const experiment: Experiment<typeof params> = {
       press: 'breakVersion',
       or: ['newErrors', 'leakAfter', 'surprise'],
       watch: 'the canary roll back',
+      event: 'rolledBack',
       // Overload also affects users and rolls back releases, so neither a healthy nor an earlier rollback counts.
       steady: 'without.rolledBack',
       until: ({ growth, value }) =>
@@ -23,6 +24,7 @@ export const experiment: Experiment<typeof params> = {
       press: 'fixVersion',
       ends: 0,
       watch: 'for a release that completes',
+      event: 'promoted',
       until: ({ growth }) => growth('machine.completes') > 0,
     },
   ],

@@ -242,7 +242,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
       })),
       onEvent(
         [storage.rejects],
-        { role: 'response', object: 'storage', row: 'result' },
+        { key: 'fenced', role: 'response', object: 'storage', row: 'result' },
         ({ client, highest, token }) => ({
           title: 'The storage rejected a stale write.',
           text:

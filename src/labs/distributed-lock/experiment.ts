@@ -20,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
         growth('without.pausesAfterWrite') > 0 && growth('life.expires') > 0 && 'The client had already sent its data.',
       or: ['faults', 'workTime'],
       watch: 'fencing reject a write that comes too late',
+      event: 'fenced',
       until: ({ growth }) => growth('rejected') > growth('without.rejected'),
     },
     {
@@ -27,6 +28,7 @@ export const experiment: Experiment<typeof params> = {
       repeatAfter: 10_000,
       pending: 'unfinished.orphanTime',
       watch: 'its lock expire',
+      event: 'expired',
       until: ({ growth, value }) =>
         growth('life.expires') > 0 &&
         growth('acquired') > 0 &&

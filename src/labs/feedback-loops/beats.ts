@@ -148,7 +148,7 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
       })),
       onCaption(
         collapsed,
-        { role: 'harm', object: 'attempts', row: 'response' },
+        { key: 'storm', role: 'harm', object: 'attempts', row: 'response' },
         ({ excess }, run) =>
           excess === 'retries' &&
           run.now - run.last(call.expires) < run.params.timeout && {

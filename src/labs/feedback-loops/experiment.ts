@@ -21,6 +21,7 @@ export const experiment: Experiment<typeof params> = {
       explainMiss: ({ lasted, value }) =>
         lasted >= 8000 && value('recent') > 0.9 && 'The service recovered from that pause.',
       watch: 'a retry storm outlast the pause',
+      event: 'storm',
       until: ({ growth, lasted, value }) =>
         lasted >= 7000 && value('pending') > 0 && value('recent') < 0.1 && growth('repeated') > 0,
     },

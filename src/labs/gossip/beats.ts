@@ -254,7 +254,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
         object: `n${member}`,
       })),
       onState(
-        { role: 'harm' },
+        { key: 'diedOut', role: 'harm' },
         (run) =>
           countMissing(run) > 0 &&
           hasStopped(run) &&

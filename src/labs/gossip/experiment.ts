@@ -33,6 +33,7 @@ export const experiment: Experiment<typeof params> = {
       isComparison: true,
       effect: 'lose 70% of messages',
       watch: 'for a rumor that misses nodes',
+      event: 'diedOut',
       // About 3% of rumors never leave their source at this loss, and some die beside it.
       // They show nothing of how gossip spreads.
       until: ({ growth, params: { nodes }, value }) =>
@@ -51,6 +52,7 @@ export const experiment: Experiment<typeof params> = {
     {
       press: 'crash',
       watch: 'it become suspect, then dead',
+      event: 'declared',
       until: ({ value }) => value('down') > 0 && value('allKnew') > 0 && value('unfinished.allKnew') === 0,
     },
   ],

@@ -63,7 +63,7 @@ const onRemoval = (isDependency: boolean) =>
   })
 
 const onRestart = (isDependency: boolean) =>
-  onEvent([flow.kills], { role: 'response' }, ({ replica }, { world }) => {
+  onEvent([flow.kills], { key: 'killed', role: 'response' }, ({ replica }, { world }) => {
     const { restartCause: cause, wasKilledByLiveness } = world.replicas[replica]!
     const probes = wasKilledByLiveness ? 'liveness probe' : 'startup probe'
     return (

@@ -17,6 +17,7 @@ export const experiment: Experiment<typeof params> = {
         growth('removals') === 0 &&
         'Pods were still recovering, and none has left the rotation since.',
       watch: 'a restart fix the pod',
+      event: 'killed',
       // A pod that hung earlier can return first.
       until: ({ growth, params: { hungShare }, value }) =>
         hungShare === 0 &&

@@ -220,20 +220,24 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
             object: `cell${cell}`,
           },
       ),
-      onEvent([report.yes, report.no], { role: 'response', object: 'parent' }, ({ cell, limit }, run) => {
-        const earlier = run.before.leases[cell - 1]!.limit
-        return (
-          isLeasing(run) &&
-          run.before.states[cell - 1] !== 'alone' &&
-          demandOf(run, cell) > earlier &&
-          limit > NOTABLE_GROWTH * earlier && {
-            title: 'The parent shifted the quotas.',
-            text:
-              `Cell ${cell} reported its demand, and the parent **raised its quota** ` +
-              `to ${perSecond(limit)} per second, out of the budget that all cells share.`,
-          }
-        )
-      }),
+      onEvent(
+        [report.yes, report.no],
+        { key: 'shifted', role: 'response', object: 'parent' },
+        ({ cell, limit }, run) => {
+          const earlier = run.before.leases[cell - 1]!.limit
+          return (
+            isLeasing(run) &&
+            run.before.states[cell - 1] !== 'alone' &&
+            demandOf(run, cell) > earlier &&
+            limit > NOTABLE_GROWTH * earlier && {
+              title: 'The parent shifted the quotas.',
+              text:
+                `Cell ${cell} reported its demand, and the parent **raised its quota** ` +
+                `to ${perSecond(limit)} per second, out of the budget that all cells share.`,
+            }
+          )
+        },
+      ),
       onEvent(
         [report.unheard],
         { role: 'response' },

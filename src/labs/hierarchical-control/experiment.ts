@@ -16,6 +16,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['crowd'],
       effect: 'give one cell 6× the load',
       watch: 'the quota follow the load',
+      event: 'shifted',
       until: (seen) => seen.lasted >= 8000 && gainOf(seen) >= 5,
     },
     {

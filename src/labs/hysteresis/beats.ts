@@ -17,7 +17,7 @@ const isOn = ({ world }: Run): boolean => world.own.switch.on
 const onSwitch = (turnsOn: boolean, isRight: boolean) =>
   onEvent(
     turnsOn ? [own.turnsOn, own.confirmsOn] : [own.turnsOff, own.confirmsOff],
-    { role: isRight ? 'response' : 'harm', row: 'response' },
+    { key: turnsOn ? 'on' : 'off', role: isRight ? 'response' : 'harm', row: 'response' },
     ({ limit, utilization }, run) => {
       const isNeeded = isSparePoolNeeded(run.params)
       const [state, side] = turnsOn ? ['on', 'above the upper'] : ['off', 'below the lower']

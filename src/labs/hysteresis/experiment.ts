@@ -27,6 +27,7 @@ export const experiment: Experiment<typeof params> = {
       within: [0.64, 0.8],
       effect: 'make the pool 65% busy',
       watch: 'your switch turn on and hold',
+      event: 'on',
       until: ({ lasted, value }) => lasted >= 16_000 && value('changes') % 2 === 1,
     },
   ],

@@ -114,7 +114,7 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
               'and adds or removes some to close the gap.',
           },
     rules: [
-      onState({ role: 'harm', row: 'signal' }, (run) => {
+      onState({ key: 'oscillated', role: 'harm', row: 'signal' }, (run) => {
         // A slow swing shows only once in the caption's period, so its size has to decide.
         const { highest = 0, lowest = 0, needed = 0 } = run.shows(swinging) ?? run.shows(jittering) ?? {}
         return (

@@ -12,6 +12,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['delay'],
       effect: 'delay the metrics by 2 s',
       watch: 'the instance count swing',
+      event: 'oscillated',
       until: ({ growth, lasted, value }) => lasted >= 20_000 && growth('turns') >= 2 && value('swing') > 50,
     },
     {

@@ -126,7 +126,7 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
       ),
       onEvent(
         [watch.repairs],
-        { after: 'behind', role: 'response' },
+        { key: 'reconciled', after: 'behind', role: 'response' },
         (_, run) =>
           run.params.way === 'watch' && {
             title: 'An agent caught up.',

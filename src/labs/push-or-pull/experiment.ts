@@ -10,6 +10,7 @@ export const experiment: Experiment<typeof params> = {
       effect: 'kill workers and stop changes',
       or: ['lifetime', 'loss'],
       watch: 'which strategies replace them',
+      event: 'reconciled',
       // Every strategy is out of sync just after a change.
       until: ({ lasted, value }) =>
         lasted >= 10_000 && !(value('sinceChange') < 2000) && value('wrongPush') >= value('wrongWatch') + 6,

@@ -12,6 +12,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['background', 'patternCalls', 'burst'],
       effect: 'send 20 calls a second',
       watch: 'the bucket become empty',
+      event: 'tokenBucket',
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },
     {
@@ -19,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
       to: 'slidingLog',
       effect: 'switch to a sliding window log',
       watch: 'how it limits the same calls',
+      event: 'slidingLog',
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },
   ],

@@ -204,7 +204,7 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
               'Only one of their logs can survive.',
           },
       ),
-      onEvent([roles.wins], { role: 'response' }, ({ node, votes }, run) => {
+      onEvent([roles.wins], { key: 'elected', role: 'response' }, ({ node, votes }, run) => {
         const old = findLeaders(run.world).find(({ id }) => id !== node)
         const effect = old
           ? `${nodeLetter(old.id)} has not heard of this, and thinks it still leads.`
@@ -245,7 +245,7 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
             object: `node-${name}`,
           },
       ),
-      onEvent([roles.outdated], { role: 'response' }, ({ node }) => ({
+      onEvent([roles.outdated], { key: 'outdated', role: 'response' }, ({ node }) => ({
         title: 'The old leader stepped down.',
         text:
           `${nodeLetter(node)} learned that a newer election had begun since its own, ` +

@@ -11,6 +11,7 @@ export const experiment: Experiment<typeof params> = {
       // A partition during an election isolates no leader. Other settings have been suspected by this time.
       explainMiss: ({ lasted, value }) => lasted >= 35_000 && value('leaders') < 2 && 'One side has no leader.',
       watch: 'a second leader emerge',
+      event: 'elected',
       // Only a partition keeps two leaders for long enough to watch them.
       until: ({ growth, substitute, lasted, value }) =>
         (substitute !== undefined || lasted >= 5000) && value('leaders') >= 2 && growth('largeSide') > 0,
@@ -19,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
       press: 'heal',
       ends: 0,
       watch: 'the old leader step down',
+      event: 'outdated',
       until: ({ lasted, value }) => lasted >= 3000 && value('leaders') === 1,
     },
   ],

@@ -177,14 +177,18 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
               'New readers get the value at once, until it expires again.',
           },
       ),
-      onEvent([refresh.repeats], { role: 'harm', object: 'database', row: 'response' }, (_, run) => ({
-        title: 'The same query ran twice.',
-        text:
-          'Another reader started **the same query**, although one is enough. ' +
-          (run.params.scope === 'process'
-            ? 'Readers share a query only if they are on the same server.'
-            : 'That is needless work for the database.'),
-      })),
+      onEvent(
+        [refresh.repeats],
+        { key: 'duplicated', role: 'harm', object: 'database', row: 'response' },
+        (_, run) => ({
+          title: 'The same query ran twice.',
+          text:
+            'Another reader started **the same query**, although one is enough. ' +
+            (run.params.scope === 'process'
+              ? 'Readers share a query only if they are on the same server.'
+              : 'That is needless work for the database.'),
+        }),
+      ),
       onEvent([entry.replaces], { role: 'response' }, () => ({
         title: 'Readers got a stale value.',
         text:

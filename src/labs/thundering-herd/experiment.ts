@@ -14,6 +14,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['faults', 'clients', 'stampede'],
       effect: 'use 5,000 clients',
       watch: 'the servers refresh at once',
+      event: 'duplicated',
       until: ({ growth, lasted }) => lasted >= 2500 && growth('duplicates') >= 10,
     },
     {

@@ -111,7 +111,7 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
       text: `The router ${policies[run.params.scheduler]}.`,
     }),
     rules: [
-      onEvent([calls.suffers], { role: 'harm', object: 'voice' }, (_, run) => ({
+      onEvent([calls.suffers], { key: 'degraded', role: 'harm', object: 'voice' }, (_, run) => ({
         title: 'Voice calls degraded.',
         text: `Voice calls **degraded**, because ${describeDamage(run)}. Listeners hear gaps or delays.`,
       })),
@@ -126,7 +126,7 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
           },
       ),
       onState(
-        { role: 'response', object: 'scheduler' },
+        { key: 'scheduled', role: 'response', object: 'scheduler' },
         (run) =>
           isContested(run) &&
           !isFooled(run) && {

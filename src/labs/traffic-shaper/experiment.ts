@@ -11,6 +11,7 @@ export const experiment: Experiment<typeof params> = {
       within: [3, 16],
       effect: 'run 6 uploads',
       watch: 'voice packets go first',
+      event: 'scheduled',
       until: ({ lasted, value }) => lasted >= 2000 && value('callP99') < 150,
     },
     {
@@ -18,6 +19,7 @@ export const experiment: Experiment<typeof params> = {
       to: 'fifo',
       effect: 'use a single queue',
       watch: 'voice wait behind the uploads',
+      event: 'degraded',
       until: ({ lasted, value }) => lasted >= 2500 && value('callP99') > 150,
     },
     {

@@ -132,7 +132,7 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
     purpose: (run) => ({ title: 'The shops keep serving.', text: describeStrategy(run) }),
     rules: [
       onState(
-        { role: 'harm', object: 'outcome' },
+        { key: 'incorrect', role: 'harm', object: 'outcome' },
         (run) =>
           rise(run, 'incorrect') > 0 &&
           (

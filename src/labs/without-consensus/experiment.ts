@@ -12,6 +12,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['faults', 'rate'],
       effect: 'sell 10 tickets a second',
       watch: 'the shops oversell, then agree',
+      event: 'incorrect',
       // Replicas can agree by chance while each still lacks a sale.
       until: ({ growth, value }) =>
         growth('without.oversold') > 0 && value('bad') > 0 && value('most') === -value('bad'),

@@ -1,0 +1,211 @@
+// Plays a copy of the run beyond its position, to find where the guide will stop.
+import type { Millis } from '../../base/units.ts'
+import type { LabBeats } from '../../contract/beats.ts'
+import type { ExperimentStep } from '../../contract/experiment.ts'
+import { playSpeedOf } from '../../contract/play.ts'
+import { listEpisodes } from '../../scenario/episodes.ts'
+import { listButtons } from '../../scenario/play-faults.ts'
+import type { Position } from '../../sim/model.ts'
+import type { AnySimulation } from '../../sim/simulation.ts'
+import { type Action, listActions } from '../account/actions.ts'
+import type { RuleMatch } from '../account/chapters.ts'
+import { toChapterStart } from '../account/index.ts'
+import { type Narration, RuleObserver } from '../account/observe.ts'
+import { toNarration } from '../beats/outcome.ts'
+import { type ExperimentLog, USUAL_STEP_TIME } from '../hint/log.ts'
+import { readStepProgress, STEP_TIMEOUT } from '../hint/progress.ts'
+import type { RecordedRun } from '../recorded-run.ts'
+import {
+  MAX_STOPS_PER_ACTION,
+  type PlayedStep,
+  type StepEnd,
+  type StopPlan,
+  selectEventStops,
+  selectStepStops,
+  shareStops,
+} from './stops.ts'
+
+/** An action that is older than this much playback is not replayed, and has no stops. */
+const MEMORY: Millis = 60_000
+/** Playback waits for the look-ahead, which therefore gives up after this many events. */
+const MAX_EVENTS = 1_000_000
+
+/** After a repair's step, its last stop waits at most this much playback for a healthy outcome. */
+const RECOVERY_TIME: Millis = 5000
+
+const NO_STOPS: StopPlan = { stops: [] }
+
+/** A setting that restarts the run leaves no action. */
+const WHOLE_RUN = { position: { time: 0, event: 0 }, period: 'so far' }
+
+export interface StopsQuery {
+  /** Set if the user has just ended the action. An event that came during the drag then stops where it next applies. */
+  readonly isReleased?: boolean
+}
+
+/** A copy of the run, with the lab's rules and its experiment watching it. */
+class LookAhead {
+  readonly log: ExperimentLog
+  readonly #recorded: RecordedRun
+  readonly #copy: AnySimulation
+  readonly #observer: RuleObserver
+  readonly #actions: readonly Action[]
+  /** The rules that applied after earlier actions. After a repair, they would tell what is left of the fault. */
+  readonly #earlierRules = new Set<number>()
+
+  constructor(recorded: RecordedRun, log: ExperimentLog, narration: Narration, actions: readonly Action[]) {
+    const first = actions[0]?.positions[0]?.event ?? 0
+    this.#recorded = recorded
+    this.#actions = actions
+    this.#copy = recorded.run.replayFrom((_, event) => event < first)
+    this.#observer = new RuleObserver(recorded.lab, narration, this.#copy)
+    this.log = log.fork(this.#copy)
+  }
+
+  /** Replays the recent actions up to the latest one's first act, since a rule can depend on what they caused. */
+  *catchUp(): Generator<void> {
+    const { log } = this
+    const observer = this.#observer
+    const starts = this.#actions.map((action) => toChapterStart(this.#recorded.lab, action))
+    for (const start of starts.length > 0 ? starts : [WHOLE_RUN]) {
+      yield* this.playTo(start.position)
+      for (const { rule } of observer.readChapter().matches) this.#earlierRules.add(rule)
+      observer.beginChapter(start)
+      this.#copy.observer ??= {
+        handling: (number, now, cause) => log.handling(number, now, cause),
+        onPart: (part, a, b, c, d) => observer.onPart(part, a, b, c, d),
+        handled: () => observer.handled(),
+        sampled(time) {
+          observer.sampled(time)
+          log.sampled(time)
+        },
+      }
+    }
+    yield* this.playTo(this.#actions.at(-1)?.positions[0] ?? WHOLE_RUN.position)
+  }
+
+  /** Lets a rule whose state already holds apply again. */
+  repeatRules(): void {
+    this.#observer.forgetApplied()
+  }
+
+  /** Plays just past one sample after another. Returns where `isOver` first holds, unless that takes too long. */
+  *playUntil(isOver: () => boolean, duration: Millis): Generator<void, Position | undefined> {
+    const { lab } = this.#recorded
+    const { now, number } = this.#copy
+    const interval = lab.sampleInterval
+    const deadline = now + duration * playSpeedOf(lab)
+    for (let sample = Math.floor(now / interval); sample * interval < deadline; sample += 1) {
+      if (sample * interval + 1 < now) continue
+      yield* this.playTo({ time: sample * interval + 1, event: Infinity })
+      if (this.#copy.excess !== undefined || this.#copy.number - number > MAX_EVENTS) return undefined
+      if (isOver()) return this.#copy.position
+    }
+    return undefined
+  }
+
+  /** Returns what has followed the latest action: every match, the events that are news, and the outcome. */
+  read(): Pick<PlayedStep, 'events' | 'outcome'> & { readonly matches: readonly RuleMatch[] } {
+    const { matches, outcome } = this.#observer.readChapter()
+    const isNews = (match: RuleMatch): boolean =>
+      !this.#earlierRules.has(match.rule) && matches.find(({ rule }) => rule === match.rule) === match
+    return { matches, outcome, events: matches.filter(isNews) }
+  }
+
+  *playTo(position: Position): Generator<void> {
+    while (this.#copy.advance(position, this.#recorded.budget) === 'behind') yield
+  }
+}
+
+/** Whether an action uses a step's control. */
+function isOfStep({ controls, lab }: ExperimentLog, step: ExperimentStep, action: Action | undefined): boolean {
+  if (action) return controls.listControls(step).includes(action.control)
+  return 'set' in step && lab.params[step.set]?.restarts === true && controls.isSet(step)
+}
+
+function isFirstPress({ history, lab }: RecordedRun, action: Action | undefined): boolean {
+  const isButton = listButtons(lab).some(([act]) => act === action?.control)
+  return isButton && history.acts.filter((act) => act.do === action?.control).length === 1
+}
+
+/** Plays until the hint moves on from a step. Returns undefined if it would first ask for something else. */
+function* findStepEnd(ahead: LookAhead, step: number): Generator<void, Position | undefined> {
+  const { log } = ahead
+  const isLast = step === log.experiment.steps.length - 1
+  const hasMovedOn = (): boolean => log.status.done > step && (isLast || readStepProgress(log).done > step)
+  const hasMissed = (): boolean => {
+    const { done, isPending, miss, missing } = log.status
+    return done <= step && Boolean(miss || (missing && !isPending))
+  }
+  const position = yield* ahead.playUntil(() => hasMovedOn() || hasMissed(), STEP_TIMEOUT)
+  return hasMovedOn() ? position : undefined
+}
+
+/** Events before `from` are no stops. */
+function* planStep(ahead: LookAhead, step: number, rules: Narration['rules'], from: Millis): Generator<void, StopPlan> {
+  const { log } = ahead
+  const { steps } = log.experiment
+  const { ends, event } = steps[step] ?? {}
+  const readEnd = (position: Position): StepEnd => ({
+    position,
+    next: step < steps.length - 1 ? readStepProgress(log) : undefined,
+  })
+  const position = yield* findStepEnd(ahead, step)
+  if (!position) return NO_STOPS
+  let played = { ...ahead.read(), end: readEnd(position) }
+  // A lab's condition reports trouble for a moment after its end, which would contradict the recovery that was promised.
+  if (ends !== undefined && event === undefined && played.outcome.tone !== 'fine') {
+    const calm = yield* ahead.playUntil(() => ahead.read().outcome.tone === 'fine', RECOVERY_TIME)
+    if (calm) played = { ...ahead.read(), end: readEnd(calm) }
+  }
+  const isToCome = ({ beat }: RuleMatch): boolean => beat.position.time >= from
+  const named = played.matches.find((match) => event && rules[match.rule]?.key === event && isToCome(match))
+  const events = played.events.filter(isToCome)
+  return {
+    step,
+    stops: selectStepStops({ ...played, events, named }, shareStops(steps)[step] ?? 1, playSpeedOf(log.lab)),
+  }
+}
+
+function* planPress(ahead: LookAhead): Generator<void, StopPlan> {
+  yield* ahead.playUntil(() => false, USUAL_STEP_TIME)
+  return { stops: selectEventStops(ahead.read().events, MAX_STOPS_PER_ACTION) }
+}
+
+/** Lists the actions that are recent enough to be replayed. */
+function listRecentActions(recorded: RecordedRun): readonly Action[] {
+  const { history, lab, run } = recorded
+  const oldest = run.simulation.now - MEMORY * playSpeedOf(lab)
+  const actions = listActions(recorded, listEpisodes(lab, history), [])
+  return actions.filter(({ lastAct }) => (history.acts[lastAct]?.at ?? 0) >= oldest)
+}
+
+/** Finds the stops that follow the run's latest action. It leaves the run as it is, and yields whenever the budget expires. */
+export function* planStops(
+  recorded: RecordedRun,
+  log: ExperimentLog,
+  { mechanism }: LabBeats,
+  { isReleased = false }: StopsQuery,
+): Generator<void, StopPlan> {
+  const { history, run } = recorded
+  const { acted, position } = run.simulation
+  const { steps } = log.experiment
+  const actions = listRecentActions(recorded)
+  const action = actions.at(-1)
+  const isLatest = acted === history.acts.length && (action?.lastAct ?? -1) === acted - 1
+  const isPress = isFirstPress(recorded, action)
+  if (!mechanism || !isLatest || !(isPress || steps.some((step) => isOfStep(log, step, action)))) return NO_STOPS
+
+  const ahead = new LookAhead(recorded, log, toNarration(mechanism), actions)
+  yield* ahead.catchUp()
+  const index = ahead.log.status.done
+  yield* ahead.playTo(isReleased ? position : (action?.positions.at(-1) ?? WHOLE_RUN.position))
+  const step = steps[index]
+  const { cause, done } = ahead.log.status
+  const isStep = step !== undefined && isOfStep(log, step, action) && (cause === 'gesture' || done > index)
+  if (!isStep && !isPress) return NO_STOPS
+  if (isStep && isReleased) ahead.repeatRules()
+  const from = isReleased ? position.time : 0
+  const plan = yield* isStep ? planStep(ahead, index, mechanism.rules, from) : planPress(ahead)
+  return { ...plan, stops: plan.stops.filter((stop) => stop.position.time >= position.time) }
+}

@@ -1,0 +1,113 @@
+import { describe, expect, test } from 'vitest'
+import type { ExperimentGesture } from '../../../src/contract/experiment.ts'
+import type { AnyLab } from '../../../src/contract/lab.ts'
+import { loadLabCore, loadLabs } from '../../../src/labs/catalog.ts'
+import { loadedBeats, loadGuide } from '../../../src/worker/beats-loader.ts'
+import type { StopPlan } from '../../../src/worker/protocol.ts'
+import { Session } from '../../../src/worker/session.ts'
+import { HintFollower } from '../../conclusions/hint-follower.ts'
+
+/** When the first gesture is made, in seconds of playback. */
+const PRESS_TIMES = [1.3, 3.1, 6.77]
+const MAX_GESTURES = 8
+
+const labs = await loadLabs()
+
+async function open(id: string): Promise<HintFollower> {
+  await loadGuide(id)
+  return new HintFollower((await loadLabCore(id))!)
+}
+
+const planOf = (user: HintFollower, isReleased = true) => user.send({ kind: 'stops', isReleased }).frame.stopPlan!
+const titlesOf = (user: HintFollower, isReleased = true) =>
+  planOf(user, isReleased).stops.map(({ beat }) => beat?.title)
+
+/** Makes a gesture and plays from stop to stop. Without stops, it waits until the hint asks for something. */
+function followStops(user: HintFollower, gesture: ExperimentGesture) {
+  const plan = planOf(user.make(gesture))
+  for (const { end, position } of plan.stops) {
+    expect(user.send({ kind: 'go', to: position, budget: Infinity }).frame.position).toEqual(position)
+    if (end) user.send({ kind: 'go', to: end.position, budget: Infinity })
+    if (end?.next) expect(user.progress).toEqual(end.next)
+  }
+  if (plan.stops.length === 0)
+    while (!user.progress.conclusion && !user.progress.gesture && !user.progress.isOverdue) user.wait(0.25)
+  return plan
+}
+
+describe.each(labs.filter(({ play }) => play?.experiment).map((lab): [string, AnyLab] => [lab.id, lab]))(
+  '%s',
+  (id, lab) => {
+    test.each(PRESS_TIMES)(
+      'each step stops at what it named, and the run is unchanged (first gesture at %d s)',
+      async (second) => {
+        const user = (await open(id)).wait(second)
+        const { steps } = lab.play!.experiment!
+        const { rules } = loadedBeats.get(id)!.mechanism!
+        const plans: StopPlan[] = []
+        for (let made = 0; made < MAX_GESTURES && user.progress.gesture; made += 1)
+          plans.push(followStops(user, user.progress.gesture))
+        const guided = plans.filter(({ stops }) => stops.length > 0)
+        expect(guided.map(({ step }) => step)).toEqual(steps.map((_, index) => index))
+
+        for (const [index, { stops }] of guided.entries()) {
+          const { event } = steps[index]!
+          expect(stops.length).toBeLessThanOrEqual(3)
+          if (event) expect(stops.map(({ rule = -1 }) => rules[rule]?.key)).toContain(event)
+          else expect(stops.findLast(({ beat }) => beat)?.beat?.role).toBe('outcome')
+          if (index < steps.length - 1) expect(stops.at(-1)?.end?.next).toMatchObject({ done: index + 1, gesture: {} })
+        }
+        const stops = guided.flatMap((plan) => plan.stops)
+        expect(stops.length).toBeLessThanOrEqual(8)
+        expect(stops.findIndex(({ beat }) => !beat)).toBe(stops.length - 1)
+        expect(user.progress.conclusion).toBeDefined()
+
+        const { digest, position, scenario } = user.send({ kind: 'inspect' }).frame
+        const unstopped = new Session([lab], () => 0).handle({ id: 1, kind: 'open', scenario, position })
+        expect(unstopped.digest).toBe(digest)
+      },
+    )
+  },
+)
+
+test('a fault button that the hint did not ask for has stops only at its first press', async () => {
+  const user = (await open('distributed-lock')).wait(3).make({ press: 'crash' })
+  const plan = planOf(user)
+  expect(plan.step).toBeUndefined()
+  expect(plan.stops.map(({ beat }) => beat?.title)).toContainEqual(expect.stringMatching(/lock expired/))
+  expect(titlesOf(user.wait(1).make({ press: 'crash' }))).toEqual([])
+})
+
+test('any other action has no stops, and cancels those of the step', async () => {
+  const user = (await open('circuit-breaker')).wait(3)
+  expect(titlesOf(user)).toEqual([])
+  expect(titlesOf(user.make({ set: 'connectionErrors', to: 0.9 }))).toEqual([])
+  user.make({ set: 'connectionErrors', to: 0 }).make({ press: 'kill' })
+  expect(titlesOf(user)).toContain('The breaker opened.')
+  expect(titlesOf(user.wait(0.5).make({ set: 'arrivalRate', to: 5 }))).toEqual([])
+})
+
+test('a run that is opened between two stops has the remaining ones', async () => {
+  const user = (await open('circuit-breaker')).wait(3).make({ press: 'kill' })
+  const { stops } = planOf(user)
+  user.send({ kind: 'open', scenario: user.frame.scenario, position: stops[1]!.position })
+  expect(planOf(user, false).stops).toEqual(stops.slice(1))
+})
+
+test('an event that came during a drag is a stop where it recurs after the release', async () => {
+  const user = (await open('rate-limiting')).wait(3).make({ set: 'background', to: 20 }).wait(2)
+  expect(titlesOf(user, false)).not.toContain('The limiter rejected calls.')
+  expect(titlesOf(user)).toContain('The limiter rejected calls.')
+})
+
+test('a step whose event never comes has no stops', async () => {
+  const user = (await open('distributed-lock')).make({ set: 'ttl', to: 10_000 }).wait(12)
+  expect(titlesOf(user.make({ press: 'pause' }))).toEqual([])
+})
+
+test('a step that was completed during a drag stops just after the release', async () => {
+  const user = (await open('rate-limiting')).wait(3).make({ set: 'background', to: 20 }).wait(6)
+  const last = planOf(user).stops.at(-1)
+  expect(last?.end?.next?.done).toBe(1)
+  expect(last!.position.time - user.frame.position.time).toBeLessThan(200)
+})
