@@ -94,6 +94,7 @@ test('a story with several faults opens at the worst, which can be left out', as
   await openAt(page, '/circuit-breaker/play?acts=2000:arrivalRate=5;5000:kill', 12_000)
   await page.locator(OPEN).click()
   await expect(sentenceOf(page)).toContainText('Still in force: “Arrival rate 5/s”')
+  await expect(button(page, /The backend went down.*Most harm/)).toBeVisible()
   await expect(button(page, /“Arrival rate” rose/)).toHaveAttribute('aria-expanded', 'false')
   await button(page, /^Compare without it/).press('Enter')
   await expect(regionOf(page)).toBeHidden()

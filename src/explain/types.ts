@@ -77,9 +77,13 @@ export interface Chapter {
   readonly start: Millis
   /** The run that lacks its action. Undefined without an action. */
   readonly without?: OtherRun | undefined
-  /** A sentence that names the other faults that were in force when it began or, without an action, the unusual settings. */
+  /** `Still in force: “Backend down”.` or, without an action, a sentence that names the unusual settings. */
   readonly note?: string | undefined
   readonly beats: readonly Beat[]
+  /** In an abridged story, the events and the harm that have no beat of their own: `Again: The breaker opened.` */
+  readonly folded?: string | undefined
+  /** Set if beats were folded: all that it had, each with the index of the one in `beats` that tells it now. */
+  readonly unabridged?: readonly (Beat & { readonly line: number })[]
 }
 
 /** An incident's story, and a range of time that holds it. It has no beats if nothing happened. */
@@ -88,8 +92,10 @@ export interface Incident {
   readonly chapters: readonly Chapter[]
   /** The beats of all chapters, in order. */
   readonly beats: readonly Beat[]
-  /** Set if there are several faults: the index of the one's chapter under which most harm occurred. */
+  /** Set if there are several faults: the index of the chapter at which the story opens. */
   readonly mainChapter?: number | undefined
+  /** Set if replays have shown that leaving out the main chapter's action saves the most harm. */
+  readonly isMostHarmful?: boolean
   /** When its first action, or else its trouble, began. */
   readonly start: Millis
   readonly from: Millis

@@ -70,7 +70,7 @@ export async function reportBeats(seed: number, isTruth: boolean): Promise<void>
     const kind = DIFFICULTIES[Math.floor((index * DIFFICULTIES.length) / RUNS)]!
     const { scenario, time } = drawByDifficulty(lab, seed + index, kind)
     const session = await playForBeats(lab, scenario, time)
-    const incident = askBeats(session)
+    const incident = askBeats(session, { isAbridged: true })
     const { caption, why } = session.handle({ id: 0, kind: 'why' })
     const last = isTruth || incident.beats.length === 0 ? undefined : await askLastBeat(lab, scenario, time, incident)
     const story = [

@@ -4,7 +4,7 @@ import { findOpeningSlide, readProgram } from '../../src/app/state/lecture/addre
 import { listSlides } from '../../src/app/state/lecture/slides.ts'
 import { listCountedBeats } from '../../src/app/state/run/walkthrough/chapters.ts'
 import { withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
-import { tellLink } from '../explain/ask-beats.ts'
+import { askBeats, openLink, playForBeats, tellLink } from '../explain/ask-beats.ts'
 import { labsWithLesson } from '../lessons/load.ts'
 import { loadFixtures } from './fixtures.ts'
 
@@ -69,4 +69,34 @@ test.each([
   const { beats, chapters } = await tellLink(`#/${link}`)
   const opened = listCountedBeats(chapters).slice(0, -2)
   expect(opened.map((index) => Math.round(beats[index]!.position.time / 100))).toEqual(times)
+})
+
+test('each slide of a story in 0.13.0 opens the beat that tells it in the abridged story', async () => {
+  const link =
+    '#/circuit-breaker/play?acts=3100:arrivalRate=15;6600:openWait=2000;9900:kill;16400:connectionErrors=0.4;20700:heal&at=33000'
+  const { lab, scenario, time } = await openLink(link)
+  const { beats, chapters } = askBeats(await playForBeats(lab, scenario, time), { isAbridged: true })
+  const program = await readProgram(`${link}&walkthrough=true`)
+  const slides = listSlides([
+    { ...program.topics[0], chapters, titles: [...beats.map(({ title }) => title), 'Comparison'] },
+  ])
+  const open = (slide: string) => slides[findOpeningSlide(slides, { ...program, slide }).index]!.title
+  const released = {
+    '1.1 1.2 1': 'You raised “Arrival rate” to 15/s.',
+    '2.1 2.2 2': 'You lowered “Recovery timeout” to 2 s.',
+    '3.1 3': 'You took the backend down.',
+    '3.2': 'A caller waited, and then failed.',
+    '3.3': 'The breaker opened.',
+    '3.4': 'The breaker tried again, and reopened.',
+    '3.5': 'Callers are rejected.',
+    '4.1 4.2 4.3 4': 'You raised “Connection errors” to 40%.',
+    '5.1 5': 'You restored the backend.',
+    '5.2': 'The breaker tried again.',
+    '5.3 6': 'The breaker closed.',
+    '5.4 7': 'No call has failed lately.',
+    '6.1 8': 'Comparison',
+    '9': 'Your turn',
+  }
+  for (const [addresses, title] of Object.entries(released))
+    for (const address of addresses.split(' ')) expect(open(address), address).toBe(title)
 })

@@ -133,8 +133,8 @@ test('the hint’s conclusion names a button that no step asked for, if most of 
     const session = await playForBeats(lab, scenario, time)
     return session.handle({ id: 1, kind: 'go', to: { time, event: Infinity }, budget: Infinity }).experiment!.conclusion
   }
-  expect(await conclude('3000:kill;3200:burst;14000:heal')).toMatch(/“Burst of calls” as well/)
-  expect(await conclude('3000:kill;14000:heal')).not.toContain('as well')
+  expect(await conclude('3000:kill;3200:burst;14000:heal')).toMatch(/Also changed in this run: .*Burst of calls/)
+  expect(await conclude('3000:kill;14000:heal')).not.toContain('Also changed')
 })
 
 test('sightings of one event keep their order', async () => {
@@ -160,13 +160,13 @@ test.each([
   expect((await textOf(`#/thundering-herd/play?${query}`)).includes('before its early refresh')).toBe(wasRunning)
 })
 
-test('a story with several faults opens at the one under which most harm occurred', async () => {
+test('a story with several faults offers the run without its main chapter’s action', async () => {
   const acts = '4200:arrivalRate=25;7900:break;11600:guard=none;15300:noisy;20100:heal;23900:calm'
   const { chapters, mainChapter } = await tellLink(`#/api-gateway/play?acts=${acts}&at=33000`)
   expect(chapters).toHaveLength(6)
   expect(chapters[mainChapter!]).toMatchObject({
-    heading: 'One user began a flood',
-    without: { kind: 'action', episode: 'noisy 1' },
+    heading: '“Arrival rate” rose to 25/s',
+    without: { kind: 'action', episode: 'arrivalRate 1' },
   })
 })
 
@@ -222,4 +222,15 @@ test.each([
 test('Why first answers the caption beside it', async () => {
   const { why } = await tellBoth('#/circuit-breaker/play?acts=5000:kill;17000:heal&at=28000')
   expect(why).toMatch(/^2 probes succeeded, so the breaker closed at 00:19\.3\. You pressed “Take backend down”/)
+})
+
+test.each([
+  ['feedback-loops/play?acts=3000:tries=0;6000:errors=0.3;10000:arrivalRate=50&at=30000', '“Error rate” rose to 30%'],
+  [
+    'circuit-breaker/play?acts=3100:arrivalRate=15;9900:kill;16400:connectionErrors=0.4;20700:heal&at=33000',
+    'The backend went down',
+  ],
+])('the story of %s opens at the action whose removal saves the most harm', async (link, heading) => {
+  const { chapters, isMostHarmful, mainChapter } = await tellLink(`#/${link}`)
+  expect([chapters[mainChapter!]!.heading, isMostHarmful]).toEqual([heading, true])
 })

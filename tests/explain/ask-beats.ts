@@ -53,15 +53,16 @@ export const askLastBeat = (
   })
 
 /** Lays out a story as text. A star marks the chapter at which a story with several faults opens. */
-export const formatChapters = ({ chapters, mainChapter }: Incident): string =>
+export const formatChapters = ({ chapters, isMostHarmful, mainChapter }: Incident): string =>
   chapters
     .flatMap((chapter, index) => [
-      `${formatEventTime(chapter.start)} ${chapter.heading}${index === mainChapter ? ' *' : ''}`,
+      `${formatEventTime(chapter.start)} ${chapter.heading}${index === mainChapter ? (isMostHarmful ? ' * Most harm' : ' *') : ''}`,
       ...chapter.beats.map((beat) => {
         const text = beat.text.replaceAll('**', '')
         const title = text.startsWith(beat.title) ? '' : `[${beat.title}] `
         return `  ${beat.role === 'action' ? '' : `${describeDelay(chapter, beat)}: `}${title}${text}`
       }),
+      ...(chapter.folded ? [`  (${chapter.folded})`] : []),
     ])
     .join('\n')
 

@@ -26,6 +26,10 @@ function expectStory({ beats, chapters, from, to }: Incident): void {
     )
     expect(chapter.heading).not.toMatch(/\byour?\b/i)
   }
+  expectReadable({ beats, from, to })
+}
+
+function expectReadable({ beats, from, to }: Pick<Incident, 'beats' | 'from' | 'to'>): void {
   const positions = beats.map(({ position }) => position)
   expect(positions).toEqual(positions.toSorted(comparePositions))
   expect([from <= positions[0]!.time, positions.at(-1)!.time <= to]).toEqual([true, true])
@@ -161,6 +165,10 @@ describe.each(sampleOf(labs, 6))('the beats of $id', (lab) => {
       const incident = askBeats(session)
       expectStory(incident)
       expectAgreement(lab, scenario, incident)
+      const abridged = askBeats(session, { isAbridged: true })
+      expectReadable(abridged)
+      for (const { role, title } of incident.beats)
+        if (role !== 'outcome') expect(formatChapters(abridged)).toContain(title)
     }
   })
 })

@@ -195,15 +195,19 @@ describe('a chapter', () => {
       tell({ acts: '1000:arrivalRate=5;2000:kill;3000:burst;6000:heal' }).chapters.map(({ beats: _, ...rest }) => rest),
     ).toEqual([
       { heading: '“Arrival rate” rose to 5/s', start: 1000, without: { kind: 'action', episode: 'arrivalRate 1' } },
-      {
-        heading: 'The backend went down',
-        start: 2000,
-        without: { kind: 'action', episode: 'kill 1' },
-        note: 'Still in force: “Arrival rate 5/s”.',
-      },
-      expect.objectContaining({ note: 'Still in force: “Arrival rate 5/s”, “Backend down”.' }),
+      { heading: 'The backend went down', start: 2000, without: { kind: 'action', episode: 'kill 1' } },
+      expect.objectContaining({ note: 'Still in force: “Backend down”.' }),
       expect.objectContaining({ without: { kind: 'action', episode: 'kill 1', onlyEnd: true } }),
     ]))
+
+  test.each<[string, Script, readonly number[]]>([
+    ['at a healthy end', { trouble: [[2500, 9000]] }, [6]],
+    ['else at the main chapter', { trouble: [[2500, END + 1]] }, [2]],
+    ['else at a repair', { trouble: [[2500, END + 1]], query: { skipsMainChapter: true } }, [5]],
+  ])('names a load that stays in force once: %s', (_, script, indices) => {
+    const { beats } = tell({ acts: `1000:arrivalRate=5;${OUTAGE}`, ...script })
+    expect(beats.flatMap(({ text }, index) => (text.includes('“Arrival rate 5/s”') ? index : []))).toEqual(indices)
+  })
 
   test.each<[string, readonly Rule[], readonly string[]]>([
     [

@@ -4,15 +4,24 @@ import {
   describeDelay,
   findChapterAt,
   findFirstBeat,
-  formatBeatAddress,
+  listBeatAddresses,
   listCountedBeats,
 } from '../../src/app/state/run/walkthrough/chapters.ts'
 import { describeTotal } from '../../src/contract/beats.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
 import { listActions } from '../../src/explain/account/actions.ts'
-import { findMainChapter, type RuleMatch, selectEvents, selectInForce } from '../../src/explain/account/chapters.ts'
+import {
+  findMainChapter,
+  findMostHarmful,
+  hasSeveralFaults,
+  keepOnce,
+  type RuleMatch,
+  selectEvents,
+  selectInForce,
+} from '../../src/explain/account/chapters.ts'
 import { findCulprit } from '../../src/explain/account/culprit.ts'
 import type { Rise } from '../../src/explain/account/harm.ts'
+import { selectSavings } from '../../src/explain/account/savings.ts'
 import type { Trouble } from '../../src/explain/account/troubles.ts'
 import { fitsBeat, tellAction } from '../../src/explain/beats/action-beat.ts'
 import { tellUnusualSettings } from '../../src/explain/beats/circumstances.ts'
@@ -106,7 +115,7 @@ describe('the main chapter', () => {
   test('is that of the fault under which more harm was counted', () => {
     expect(findControl(6000, rise(7000, 9), rise(21_000, 2))).toBe('kill')
     expect(findControl(6000, rise(7000, 2), rise(21_000, 9))).toBe('connectionErrors')
-    expect(findMainChapter(actions, { key: 'connectionErrors 1', worstAt: 21_000 })).toBe(3)
+    expect(findMainChapter(actions, 'connectionErrors 1', 21_000)).toBe(3)
   })
 
   test('is not that of a load under which the run had been healthy', () => {
@@ -118,8 +127,39 @@ describe('the main chapter', () => {
     expect([0, 4999, 5000].map((time) => findMainChapter(actions, undefined, time))).toEqual([0, 0, 1]))
 
   test('does not exist in a story with one fault', () =>
-    expect(findMainChapter(read('1000:openWait=9000;5000:kill;9000:heal').actions, undefined)).toBeUndefined())
+    expect([read('1000:openWait=9000;5000:kill;9000:heal').actions, actions].map(hasSeveralFaults)).toEqual([
+      false,
+      true,
+    ]))
+
+  test('is never that of a repair, but can be that of a setting', () => {
+    expect(findMainChapter(actions, 'kill 1', 21_000)).toBe(1)
+    expect(findMainChapter(read('1000:kill;5000:burst;9000:openWait=9000').actions, 'openWait 1', 2000)).toBe(2)
+  })
+
+  test.each([
+    [{}, undefined],
+    [{ 'arrivalRate 1': 9, 'kill 1': 8 }, 'arrivalRate 1'],
+    [{ 'arrivalRate 1': 9, 'kill 1': 9, 'openWait 1': 9 }, 'kill 1'],
+    [{ 'arrivalRate 1': 9, 'openWait 1': 9 }, 'openWait 1'],
+  ])('with the savings %j is that of %s', (savings, key) => {
+    const tuned = read('1000:arrivalRate=9;5000:kill;9000:openWait=9000').episodes
+    expect(findMostHarmful(tuned, new Map(Object.entries(savings)))).toBe(key)
+  })
+
+  test.each([
+    ['the first figure', { a: { x: 4, y: 90 }, b: { x: 9, y: 0 } }, { a: 5 }],
+    ['the second, if no removal lowers the first', { a: { x: 12, y: 90 }, b: { x: 8, y: 0 } }, { a: 9, b: 99 }],
+    ['nothing, if every removal does more harm', { a: { x: 12, y: 120 } }, {}],
+  ])('is judged by %s', (_, others, savings) => {
+    const figures = ['x', 'y'].map((key) => [key, { label: key, text: '', read: () => 0, margin: 2 }] as const)
+    const saved = selectSavings(figures, { x: 9, y: 99 }, new Map(Object.entries(others)))
+    expect(Object.fromEntries(saved)).toEqual(savings)
+  })
 })
+
+test('a name stays in only the first list that has it, in the given order', () =>
+  expect(keepOnce([['a', 'b'], ['b', 'c'], ['c']], [1, -1, 0, 1, 2])).toEqual([['a'], ['b', 'c'], []]))
 
 describe('an action’s beat', () => {
   const wording = {
@@ -169,7 +209,12 @@ test('a beat is found in its chapter, with its delay', () => {
   expect(beats.map((beat) => describeDelay(chapter, beat))).toEqual(['At once', '2.5 s later', 'By 00:09.0'])
   expect([2, 3, 6].map((beat) => findChapterAt([chapter, chapter], beat))).toEqual([0, 1, 2])
   expect(findFirstBeat([chapter, chapter], 1)).toBe(3)
-  expect([0, 2, 4, 6].map((beat) => formatBeatAddress([chapter, chapter], beat))).toEqual(['1.1', '1.3', '2.2', '3.1'])
+  expect([0, 2, 4, 6].flatMap((beat) => listBeatAddresses([chapter, chapter], beat))).toEqual([
+    '1.1',
+    '1.3',
+    '2.2',
+    '3.1',
+  ])
 })
 
 // Each word is a chapter: `a` is its action, `e` an event, `r` a recovery and `o` its outcome. Capitals are counted.

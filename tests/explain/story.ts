@@ -16,7 +16,7 @@ const USAGE = 'Usage: npm run story -- <link>... | <lab> [count] [seed] | <lab> 
 
 async function printStory(lab: AnyLab, scenario: Scenario, time: number): Promise<void> {
   const session = await playForBeats(lab, scenario, time)
-  const incident = askBeats(session)
+  const incident = askBeats(session, { isAbridged: true })
   const { caption, why } = session.handle({ id: 0, kind: 'why' })
   console.log(`\n#${encodeShortLink({ scenario, position: { time, event: LAST_EVENT }, breakpoints: [] }, lab)}`)
   console.log(formatChapters(incident))

@@ -44,19 +44,48 @@ export function selectEvents(chapters: readonly (readonly RuleMatch[])[], gap: M
 export const selectInForce = (episodes: readonly Episode[], time: Millis): readonly Episode[] =>
   episodes.filter((episode) => episode.group !== 'mechanism' && isInForce(episode, time))
 
+/** Whether a story has several faults or changes of load. It then opens at its main chapter instead of its first. */
+export const hasSeveralFaults = (actions: readonly Pick<Action, 'kind'>[]): boolean =>
+  actions.filter(({ kind }) => kind === 'fault').length > 1
+
 /**
- * Returns the index of the chapter at which a story with several faults opens: that of the culprit or, if no harm was
- * counted, of the last fault before the trouble. A story with one fault has none, and plays straight through.
+ * Returns the key of the episode whose removal saves the most harm. Two can save the same, as an outage and a disabled
+ * breaker do if the harm needs both. Then it is a fault before a load or a setting, and the later before the earlier.
+ */
+export function findMostHarmful(
+  episodes: readonly Episode[],
+  savings: ReadonlyMap<string, number>,
+): string | undefined {
+  const most = Math.max(...savings.values())
+  const tied = episodes.filter(({ key }) => savings.get(key) === most)
+  return (tied.findLast(({ isFault }) => isFault) ?? tied.at(-1))?.key
+}
+
+/**
+ * Returns the index of the chapter at which a story with several faults opens. Of the actions that began or increased
+ * the episode with this key, or else any fault, it is the last one up to `time`, when the harm was worst.
  */
 export function findMainChapter(
   actions: readonly Pick<Action, 'episode' | 'kind' | 'positions'>[],
-  culprit: { readonly key: string; readonly worstAt: Millis } | undefined,
-  troubleAt: Millis = 0,
-): number | undefined {
-  const faults = actions.filter(({ kind }) => kind === 'fault')
-  if (faults.length < 2) return undefined
-  const main = faults.findLast(({ episode, positions }) =>
-    culprit ? episode.key === culprit.key && positions[0]!.time <= culprit.worstAt : positions[0]!.time <= troubleAt,
+  key: string | undefined,
+  time: Millis,
+): number {
+  const own = actions.filter(({ episode, kind }) => episode.key === key && kind !== 'repair')
+  const candidates = own.length > 0 ? own : actions.filter(({ kind }) => kind === 'fault')
+  const main =
+    candidates.findLast(({ positions: [first] }) => first !== undefined && first.time <= time) ?? candidates[0]
+  return main ? actions.indexOf(main) : 0
+}
+
+/**
+ * Keeps each name in only one of some lists: the first that has it, when they are taken in `order`, which lists their
+ * indices. With [['a'], ['a', 'b']] and the order [1, 0], the first list loses its name.
+ */
+export function keepOnce(
+  lists: readonly (readonly string[])[],
+  order: readonly number[],
+): readonly (readonly string[])[] {
+  return lists.map((names, index) =>
+    names.filter((name) => order.find((each) => lists[each]?.includes(name)) === index),
   )
-  return actions.indexOf(main ?? faults[0]!)
 }

@@ -19,6 +19,8 @@ export interface HarmCourse {
   /** The figure that measures the harm: the lab's first that rose, or that still rises if the trouble lasts. */
   readonly figure: NamedFigure | undefined
   readonly rises: readonly Rise[]
+  /** Every figure of harm that rose, the most important first. */
+  readonly risen: readonly { readonly figure: NamedFigure; readonly rises: readonly Rise[] }[]
   /** The reading at which the harm rose fastest. */
   readonly worst: Reading | undefined
   /** From here on, no figure of harm rose. Undefined while the trouble lasts. */
@@ -72,6 +74,7 @@ export function traceHarm(
   return {
     figure: main?.figure,
     rises: main?.rises ?? [],
+    risen: harms,
     worst: main && findFastest(main.rises),
     stopped: trouble.end && (lastRise && lastRise.time >= trouble.start.time ? lastRise : trouble.end),
     longestLull: Math.max(0, ...lulls),
@@ -79,6 +82,10 @@ export function traceHarm(
     troubles,
   }
 }
+
+/** Lists the times at which any harm was counted. */
+export const listHarmTimes = (harm: HarmCourse | undefined): readonly Millis[] =>
+  harm?.risen.flatMap(({ rises }) => rises.map(({ reading }) => reading.position.time)) ?? []
 
 /** Where a replay measures an incident's harm. It is plain data, so that another worker can do that. */
 export interface HarmPeriod {

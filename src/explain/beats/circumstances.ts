@@ -4,7 +4,7 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { nameEpisode } from '../../scenario/episode-text.ts'
 import { listUnusualSettings } from '../../scenario/run-summary.ts'
-import { selectInForce } from '../account/chapters.ts'
+import { keepOnce, selectInForce } from '../account/chapters.ts'
 import type { IncidentAccount } from '../account/index.ts'
 import { countActs, listEpisodesUpTo } from '../act-history.ts'
 import type { Inspected } from '../replays.ts'
@@ -13,7 +13,7 @@ import { fitsBeat } from './action-beat.ts'
 
 const MAX_NOTED_SETTINGS = 6
 
-/** Says what came before an incident's first action. */
+/** Says what came before an incident's first action: `The run had shown trouble even before any action.` */
 export function tellEarlierTrouble({ opening, preceded }: IncidentAccount): string | undefined {
   if (preceded !== 'trouble') return preceded && 'This leaves out an earlier incident, except in the final comparison.'
   return opening.tone === 'fine' || opening.tone === 'idle'
@@ -22,20 +22,45 @@ export function tellEarlierTrouble({ opening, preceded }: IncidentAccount): stri
 }
 
 /** Names the faults and changes of load that are in force at a position, as their bands on the timeline do. */
-export function tellInForce(
+function listInForce(
   { history, lab }: Inspected,
   { event, time }: Beat['position'],
   except?: string,
-): string | undefined {
+): readonly string[] {
   const names = selectInForce(listEpisodesUpTo(lab, history, countActs(history, event)), time)
     .filter(({ key }) => key !== except)
     .map(({ values, ...rest }) =>
       nameEpisode(lab, history, { ...rest, values: values && { ...values, extreme: values.last } }),
     )
-  return names.length > 0 ? `Still in force: ${[...new Set(names)].map((name) => `“${name}”`).join(', ')}.` : undefined
+  return [...new Set(names)]
 }
 
-/** Opens a story without an action. The beat's `text` names as many unusual settings as fit, and the chapter's `note` more. */
+/**
+ * Returns a sentence such as `Still in force: “Backend down”.` for the start of each chapter, and one more for the story's
+ * end. Each fault is named once, where it would be missed most: at a healthy end, which suggests that it is over, at the
+ * main chapter, where the reader begins, or at a repair of something else.
+ */
+export function tellInForce(
+  inspected: Inspected,
+  { chapters }: IncidentAccount,
+  mainChapter: number | undefined,
+): readonly (string | undefined)[] {
+  const atStarts = chapters.map(({ action }) =>
+    action?.positions[0] ? listInForce(inspected, action.positions[0], action.episode.key) : [],
+  )
+  const ending = chapters.at(-1)?.outcome
+  const atEnd = ending?.tone === 'fine' ? listInForce(inspected, ending.position) : []
+  const repairs = chapters.flatMap(({ action }, index) => (action?.kind === 'repair' ? index : []))
+  const order = [chapters.length, mainChapter ?? -1, ...repairs, ...chapters.keys()]
+  return keepOnce([...atStarts, atEnd], order).map((names) =>
+    names.length > 0 ? `Still in force: ${names.map((name) => `“${name}”`).join(', ')}.` : undefined,
+  )
+}
+
+/**
+ * Opens a story without an action: `No action was taken. This run has “Replicas” at 8.` The beat's `text` names as many
+ * unusual settings as fit, and the chapter's `note` names more.
+ */
 export function tellUnusualSettings(lab: AnyLab, params: ParamValues): Pick<Beat, 'text'> & Pick<Chapter, 'note'> {
   const names = listUnusualSettings(lab, params)
   const tell = (count: number): string =>

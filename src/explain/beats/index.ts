@@ -2,15 +2,18 @@ import { capitalize, type Millis } from '../../base/units.ts'
 import type { LabBeats } from '../../contract/beats.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import { playSpeedOf } from '../../contract/play.ts'
-import { listActions } from '../account/actions.ts'
-import { findMainChapter } from '../account/chapters.ts'
-import { toHarmPeriod } from '../account/harm.ts'
+import type { Position } from '../../sim/model.ts'
+import { type Action, listActions } from '../account/actions.ts'
+import { findMainChapter, findMostHarmful, hasSeveralFaults } from '../account/chapters.ts'
+import { listHarmTimes, toHarmPeriod } from '../account/harm.ts'
 import { accountFor, type ChapterAccount, type IncidentAccount } from '../account/index.ts'
 import { MARGIN, type Narration } from '../account/observe.ts'
-import { outlineIncident } from '../account/outline.ts'
+import { type IncidentOutline, outlineIncident } from '../account/outline.ts'
+import { measureSavings } from '../account/savings.ts'
 import type { Scheduled } from '../action-text.ts'
 import { type RecordedRun, toActionSource } from '../recorded-run.ts'
 import type { Beat, Chapter, Incident } from '../types.ts'
+import { abridge } from './abridge.ts'
 import { type ActionWording, appendFitting, tellAction } from './action-beat.ts'
 import { wordActions } from './actions.ts'
 import { tellEarlierTrouble, tellInForce, tellUnusualSettings } from './circumstances.ts'
@@ -24,6 +27,10 @@ export interface BeatsQuery {
   /** Nothing later is told. Defaults to the furthest time played. */
   readonly until?: Millis | undefined
   readonly scheduled?: Scheduled | undefined
+  /** Folds repeated events, and tells an action without events in one beat, as the walkthrough does. */
+  readonly isAbridged?: boolean
+  /** Skips the replays that find the main chapter, for a caller that needs only the beats. */
+  readonly skipsMainChapter?: boolean
 }
 
 function chooseNarration(recorded: RecordedRun, { mechanism }: LabBeats, isYours: boolean): Narration {
@@ -34,54 +41,78 @@ function chooseNarration(recorded: RecordedRun, { mechanism }: LabBeats, isYours
 
 /** Lists what follows a chapter's first beat. A story in which the mechanism never responded says what it is waiting for. */
 function listLaterBeats(
-  recorded: RecordedRun,
   { chapters }: IncidentAccount,
   chapter: ChapterAccount,
+  inForceAtEnd: string | undefined,
 ): readonly Beat[] {
   const { events, outcome, purpose } = chapter
   const hasResponse = chapters.some((each) => each.events.some(({ role }) => role === 'response'))
   const needsPurpose = !hasResponse && chapter === chapters.findLast(({ action }) => action?.kind !== 'repair')
-  // A healthy ending would otherwise suggest that every fault is over.
-  const isHealthyEnding = chapter === chapters.at(-1) && outcome.tone === 'fine'
-  const text = appendFitting(outcome.text, isHealthyEnding ? tellInForce(recorded, outcome.position) : undefined)
+  const text = appendFitting(outcome.text, chapter === chapters.at(-1) ? inForceAtEnd : undefined)
   return [...events, ...(needsPurpose ? [purpose] : []), { ...outcome, text }]
 }
 
-function tellChapter(recorded: RecordedRun, account: IncidentAccount, index: number, wording: ActionWording): Chapter {
+/** `inForce` has a sentence for the start of each chapter, and one for the end of the story. */
+function tellChapter(
+  account: IncidentAccount,
+  index: number,
+  wording: ActionWording,
+  inForce: readonly (string | undefined)[],
+): Chapter {
   const chapter = account.chapters[index]!
   const action = chapter.action!
-  const later = listLaterBeats(recorded, account, chapter)
+  const later = listLaterBeats(account, chapter, inForce.at(-1))
   const [start] = action.positions
-  const inForce = tellInForce(recorded, start!, action.episode.key)
-  const circumstances = [index === 0 ? tellEarlierTrouble(account) : undefined, inForce]
+  const circumstances = [index === 0 ? tellEarlierTrouble(account) : undefined, inForce[index]]
   return {
     heading: capitalize(wording.happened),
     start: start!.time,
     without: { kind: 'action', episode: action.episode.key, ...(action.kind === 'repair' && { onlyEnd: true }) },
-    note: inForce,
+    note: inForce[index],
     beats: [tellAction(action, wording, later[0]!.position, circumstances), ...later],
   }
 }
 
-function tellFromStart(recorded: RecordedRun, account: IncidentAccount): Chapter {
+function tellFromStart(recorded: RecordedRun, account: IncidentAccount, inForceAtEnd: string | undefined): Chapter {
   const { note, text } = tellUnusualSettings(recorded.lab, recorded.history.params)
   const first: Beat = { ...account.opening, role: 'action', tone: 'plain', title: 'No action was taken.', text }
   return {
     heading: 'From the start',
     start: 0,
     note,
-    beats: [first, ...listLaterBeats(recorded, account, account.chapters[0]!)],
+    beats: [first, ...listLaterBeats(account, account.chapters[0]!, inForceAtEnd)],
   }
+}
+
+/**
+ * Chooses where a story with several faults opens: at the action whose removal saves the most harm up to `end`. If no
+ * removal saves any, or none can be tested, it opens at the fault under which most harm was counted.
+ */
+function* chooseMainChapter(
+  recorded: RecordedRun,
+  actions: readonly Action[],
+  { culprit, harm }: IncidentOutline,
+  end: Position,
+): Generator<number, Pick<Incident, 'isMostHarmful' | 'mainChapter'>> {
+  const episodes = [...new Set(actions.flatMap(({ episode, kind }) => (kind === 'repair' ? [] : episode)))]
+  const figures = harm?.risen.map(({ figure }) => figure) ?? []
+  const savings = figures.length > 0 ? yield* measureSavings(recorded, episodes, figures, end) : undefined
+  const tested = savings && findMostHarmful(episodes, savings)
+  const key = tested ?? culprit?.episode.key
+  const worst = key === culprit?.episode.key ? culprit?.worst : harm?.worst
+  const time = worst?.position.time ?? harm?.troubles[0]?.start.time ?? 0
+  return { mainChapter: findMainChapter(actions, key, time), isMostHarmful: tested !== undefined }
 }
 
 /** Tells an incident of a run in chapters. It replays a copy, and yields its progress whenever the budget expires. */
 export function* tellIncident(
   recorded: RecordedRun,
   declared: LabBeats,
-  { at, scheduled, until = Infinity }: BeatsQuery,
+  { at, isAbridged, scheduled, skipsMainChapter, until = Infinity }: BeatsQuery,
 ): Generator<number, Incident> {
   const now = Math.min(until, recorded.run.end.time)
-  const { culprit, harm, span } = outlineIncident(recorded, now, at)
+  const outline = outlineIncident(recorded, now, at)
+  const { harm, span } = outline
   if (!span) return { chapters: [], beats: [], start: 0, from: 0, to: now }
   const { end, episodes, start } = span
   const actions = listActions(recorded, episodes, harm?.troubles ?? [])
@@ -95,21 +126,24 @@ export function* tellIncident(
   const account = yield* accountFor(recorded, { actions, harm, span }, narration)
   const { position, tone } = account.chapters.at(-1)!.outcome
   const period = harm && toHarmPeriod(harm, start, position)
+  const needsMain = hasSeveralFaults(actions) && !skipsMainChapter
+  const main = needsMain ? yield* chooseMainChapter(recorded, actions, outline, position) : {}
+  const inForce = tellInForce(recorded, account, main.mainChapter)
   const chapters =
     actions.length > 0
-      ? wordings.map((wording, index) => tellChapter(recorded, account, index, wording))
-      : [tellFromStart(recorded, account)]
+      ? wordings.map((wording, index) => tellChapter(account, index, wording, inForce))
+      : [tellFromStart(recorded, account, inForce.at(-1))]
   const margin = MARGIN * playSpeedOf(recorded.lab)
   const to = Math.min(now, position.time + margin)
-  const worst = culprit && { key: culprit.episode.key, worstAt: culprit.worst.position.time }
-  return {
+  const incident = {
     chapters,
     beats: chapters.flatMap(({ beats }) => beats),
-    mainChapter: findMainChapter(actions, worst, harm?.troubles[0]?.start.time),
+    ...main,
     start,
     from: Math.max(0, start - margin),
     to,
     isOver: to < now || tone === 'fine',
     harm: period && { ...period, actEvents: [...recorded.history.events] },
   }
+  return isAbridged ? abridge(incident, listHarmTimes(harm)) : incident
 }

@@ -96,11 +96,15 @@ export async function readProgram(address: string): Promise<Program> {
 }
 
 const listCountedSlides = (slides: readonly Slide[], topic: number): readonly Slide[] =>
-  slides.filter((each) => each.topic === topic && (each.kind !== 'beat' || each.isCounted))
+  slides
+    .filter((each) => each.topic === topic)
+    .flatMap((each) => Array.from({ length: each.kind === 'beat' ? each.timesCounted : 1 }, () => each))
 
 /** Returns the index of the slide that a program opens at. */
 export function findOpeningSlide(slides: readonly Slide[], { slide, step = 0, topic }: Program) {
-  const beat = slides.findIndex((each) => each.topic === topic && each.kind === 'beat' && each.address === slide)
+  const beat = slides.findIndex(
+    (each) => each.topic === topic && each.kind === 'beat' && each.addresses.includes(slide ?? ''),
+  )
   if (beat >= 0) return { index: beat }
   const own = listCountedSlides(slides, topic)
   const { index, problem } = readNearestIndex(slide ?? '1', own.length, 'slide')
@@ -121,7 +125,7 @@ export function createTopicLink(topic: Topic): string | undefined {
 export function createLectureLink({ index, slides, topics }: Deck, sequence: Sequence | undefined): string | undefined {
   const shown = slides[index]
   const topic = shown?.topic ?? 0
-  const slide = shown?.kind === 'beat' ? shown.address : listCountedSlides(slides, topic).indexOf(shown!) + 1
+  const slide = shown?.kind === 'beat' ? shown.addresses[0] : listCountedSlides(slides, topic).indexOf(shown!) + 1
   if (sequence)
     return `${encodeSequenceLink(sequence)}&moment=${topic + 1}${Number(slide) > 1 ? `&slide=${slide}` : ''}`
   const link = topics[topic] && createTopicLink(topics[topic])

@@ -13,7 +13,7 @@ import {
 import { type Page, resumeRun, showCurrentRoute, usePage } from '../routing/navigation.ts'
 import { type BorrowedRun, borrowRun } from '../run/lending.ts'
 import { setPausePoint } from '../run/playback.ts'
-import { formatBeatAddress } from '../run/walkthrough/chapters.ts'
+import { listBeatAddresses } from '../run/walkthrough/chapters.ts'
 import { leaveWalkthrough, useWalkthrough } from '../run/walkthrough/player.ts'
 import { useLesson } from '../session/lesson.ts'
 import { selectWalkthrough, showNotice, showTextNotice, useSession } from '../session/session.ts'
@@ -43,7 +43,7 @@ function describeOpenRun(): Program {
   if (!selectWalkthrough(useSession.getState()))
     return { topics: [{ kind: 'run', bookmark: undefined, isStepped: true }], topic: 0, problems: [] }
   const { incident, index } = useWalkthrough.getState()
-  const slide = formatBeatAddress(incident?.chapters ?? [], index)
+  const [slide] = listBeatAddresses(incident?.chapters ?? [], index)
   return { topics: [describeOpenIncident()], topic: 0, slide, problems: [] }
 }
 

@@ -67,10 +67,10 @@ export type Slide =
   | (Placed & {
       readonly kind: 'beat'
       readonly beat: number
-      /** The value of `slide` in its link. */
-      readonly address: string
-      /** Whether a `slide` that is a whole number counts it. */
-      readonly isCounted: boolean
+      /** The values of a link's `slide` that open it. Its own link has the first. */
+      readonly addresses: readonly string[]
+      /** How many of the whole numbers that `slide` can also be open it. */
+      readonly timesCounted: number
     })
   | (Placed & { readonly kind: 'run'; readonly isStepped: boolean })
   | (Placed & { readonly kind: 'handover' })

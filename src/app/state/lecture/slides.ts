@@ -6,7 +6,7 @@ import type { LessonStep, SlideFigure, Still } from '../../../contract/lesson-st
 import { getParam, type ParamValues } from '../../../contract/param.ts'
 import { formatSettings } from '../../../course/model/claim.ts'
 import { buildScenario } from '../../../course/model/recipe.ts'
-import { findChapterAt, formatBeatAddress, listCountedBeats } from '../run/walkthrough/chapters.ts'
+import { findChapterAt, listBeatAddresses, listCountedBeats } from '../run/walkthrough/chapters.ts'
 import { INCIDENT_TITLE, type LessonTopic, type Slide, type StepSlide, type Topic } from './slide.ts'
 import { chooseFigure, listQuantities } from './step-figures.ts'
 import { splitThoughts } from './thoughts.ts'
@@ -148,8 +148,8 @@ function listTopicSlides(topic: Topic): readonly Unplaced[] {
         section: findChapterAt(chapters, beat),
         title,
         beat,
-        address: formatBeatAddress(chapters, beat),
-        isCounted: counted.includes(beat),
+        addresses: listBeatAddresses(chapters, beat),
+        timesCounted: counted.filter((each) => each === beat).length,
       }))
     }
     case 'run':

@@ -51,6 +51,7 @@ function ChapterBeats({
           </li>
         ))}
       </ol>
+      {chapter.folded && <p className="note">{chapter.folded}</p>}
     </>
   )
 }
@@ -76,7 +77,7 @@ export function ChapterList({ incident, ending, ...selection }: ChapterListProps
             <BeatButton beat={first} isExpanded={isChooser ? index === open : undefined} {...selection}>
               {isChooser && <ChevronRight size={14} strokeWidth={2} aria-hidden />}
               <time>{formatEventTime(chapter.start)}</time> {chapter.heading}
-              {index === mainChapter && incident.harm && <em>Most harm</em>}
+              {index === mainChapter && incident.isMostHarmful && <em>Most harm</em>}
             </BeatButton>
             {(!isChooser || index === open) && <ChapterBeats chapter={chapter} first={first} {...selection} />}
             {(!isChooser || index === open) && without && !isEmbedded && (

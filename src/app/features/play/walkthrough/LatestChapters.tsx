@@ -11,7 +11,7 @@ export function LatestChapters() {
   const [incident, setIncident] = useState<Incident>()
   // Asking after each answer never delays one.
   useEffect(() => {
-    if (why) void requestIncident().then((found) => found && setIncident(found))
+    if (why) void requestIncident({ isAbridged: true }).then((found) => found && setIncident(found))
   }, [why])
   if (!incident?.chapters.length) return null
   return (

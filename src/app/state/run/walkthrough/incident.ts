@@ -9,7 +9,7 @@ const QUERY_BUDGET = 100
 
 /** Asks for the beats of the incident at a time, or of the latest. Resolves with nothing if the query fails or is cancelled. */
 export async function requestIncident(
-  period: Pick<Extract<Command, { kind: 'beats' }>, 'at' | 'until'> = {},
+  period: Pick<Extract<Command, { kind: 'beats' }>, 'at' | 'isAbridged' | 'until'> = {},
   isShared = false,
 ): Promise<Incident | undefined> {
   const { lab, preset } = useSession.getState()

@@ -70,7 +70,7 @@ class Player {
     const signal = this.#beginMove()
     // The beats depend on how far the run was played, so one that is still opening must get there first.
     if (getPendingOpenCommand()) await sendCommand({ kind: 'resume' })
-    const found = await requestIncident(Number(time) >= 0 ? { at: Number(time) } : {}, isShared)
+    const found = await requestIncident({ isAbridged: true, ...(Number(time) >= 0 && { at: Number(time) }) }, isShared)
     const { frame } = useSession.getState()
     if (signal.aborted || !frame) return
     if (!found?.beats.length) return useWalkthrough.setState({ text: found ? NOTHING : STOPPED })

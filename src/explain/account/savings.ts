@@ -1,0 +1,60 @@
+import { PLAY } from '../../contract/play.ts'
+import type { Numbers } from '../../contract/run-state.ts'
+import { withoutEpisode } from '../../scenario/episode-edits.ts'
+import type { Episode } from '../../scenario/episodes.ts'
+import { toInterventions } from '../../scenario/run.ts'
+import { presetScenario, type Scenario } from '../../scenario/scenario.ts'
+import type { Position } from '../../sim/model.ts'
+import { compare, type NamedFigure } from '../effect.ts'
+import type { Inspected } from '../replays.ts'
+import { followTotals } from '../strategy-totals.ts'
+
+/** All replays of one story share about this many events, which delays its opening by about a second at most. */
+const MAX_EVENTS = 1_000_000
+
+/** Returns by how much each other run is clearly lower than `own`, in the first figure in which any of them is. */
+export function selectSavings(
+  figures: readonly NamedFigure[],
+  own: Numbers,
+  others: ReadonlyMap<string, Numbers>,
+): ReadonlyMap<string, number> {
+  const listSavings = (figure: NamedFigure): readonly (readonly [string, number])[] =>
+    [...others].flatMap(([key, other]) =>
+      compare([figure], own, other).flatMap(({ gap, isBetter }) => (isBetter ? [] : [[key, gap] as const])),
+    )
+  return new Map(figures.map(listSavings).find((savings) => savings.length > 0))
+}
+
+/**
+ * Replays an incident up to `end` without each of its episodes, as Compare without it does. Returns the harm that each
+ * removal saves, by the episode's key. It is empty if the replays would take too long.
+ */
+export function* measureSavings(
+  { budget, history, lab, run }: Inspected,
+  episodes: readonly Episode[],
+  figures: readonly NamedFigure[],
+  end: Position,
+): Generator<number, ReadonlyMap<string, number>> {
+  const start = Math.min(...episodes.map((each) => each.start))
+  const share = MAX_EVENTS / (episodes.length + 1)
+  function* measure(scenario: Scenario): Generator<number, Numbers | undefined> {
+    const copy = run.replayFrom((_, event, time) => event === 0 || time < start)
+    if (end.event - copy.number > share) return undefined
+    copy.plan(toInterventions(lab, scenario))
+    const read = followTotals(lab, copy)
+    // Without a fault that throttled it, a run can have more events.
+    const limit = { time: end.time, event: copy.number + 2 * share }
+    while (copy.advance(limit, budget) === 'behind') yield 1
+    return copy.number < limit.event ? read() : undefined
+  }
+  const played = { ...presetScenario(lab, PLAY), acts: history.acts, params: history.params }
+  const own = yield* measure(played)
+  const others = new Map<string, Numbers>()
+  for (const { key } of episodes) {
+    const other = own && (yield* measure(withoutEpisode(lab, played, key)))
+    // The episode that could not be tested may be the worst.
+    if (!other) return new Map()
+    others.set(key, other)
+  }
+  return own ? selectSavings(figures, own, others) : new Map()
+}
