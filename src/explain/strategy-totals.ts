@@ -16,7 +16,7 @@ export function followTotals(lab: AnyLab, copy: AnySimulation): () => Numbers {
   if (selector === undefined) return () => readWith(copy.params)
   const counts = listFigures(lab).filter(([, each]) => !(each.isPeak ?? each.isLevel ?? each.isStatistic))
   const carried = new Map<string, number>()
-  let shown = copy.params[selector]
+  let shown = copy.params[selector] ?? ''
   copy.observer = {
     handled() {
       const { params } = copy
@@ -25,7 +25,7 @@ export function followTotals(lab: AnyLab, copy: AnySimulation): () => Numbers {
       const after = readWith(params)
       for (const [key] of counts)
         carried.set(key, (carried.get(key) ?? 0) + (Number(before[key]) - Number(after[key]) || 0))
-      shown = params[selector]
+      shown = params[selector] ?? ''
     },
   }
   return () =>
