@@ -65,6 +65,8 @@ const MIN_KIT_LABS = 10
 const MIN_CHUNK_LENGTH = 2200
 /** Each picture uses a different selection of these small modules, which would make a chunk of almost every one. */
 const SHAPES = /[\\/]src[\\/]view[\\/](scene|system|touch)[\\/]/
+/** A shape that fewer labs draw is grouped like any other module. */
+const MIN_SHAPE_LABS = 4
 /** A lab's lesson gets a chunk of its own, which Play does not need. */
 const COURSE = /[\\/]src[\\/]labs[\\/][^\\/]+[\\/]course[\\/]/
 /** The builder uses most exporters, and each lab's tools use a few, which would make a chunk of almost every one. */
@@ -174,7 +176,7 @@ function groupByLabs(graph, roots, taken, inBuilder) {
   const suitsEveryLab = (/** @type {string} */ id) => {
     const labs = labsOf(id)
     const isSmall = labs.length > 1 && (lengths.get(labs.join()) ?? 0) < MIN_CHUNK_LENGTH
-    return taken.has(id) || labs.length >= MIN_KIT_LABS || isSmall || (labs.length > 1 && SHAPES.test(id))
+    return taken.has(id) || labs.length >= MIN_KIT_LABS || isSmall || (labs.length >= MIN_SHAPE_LABS && SHAPES.test(id))
   }
   const nameOf = (/** @type {string} */ id) => {
     const labs = labsOf(id)

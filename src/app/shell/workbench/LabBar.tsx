@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronLeft } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { OutlinePlace } from '../../features/course/outline/outline.ts'
+import type { OutlinePlace } from '../../features/course/outline/place.ts'
 import { Brand } from '../../features/site/navigation/Brand.tsx'
 import { SwitcherButton } from '../../features/site/navigation/SwitcherButton.tsx'
 import { switchTheme } from '../../features/site/navigation/ThemeButton.tsx'

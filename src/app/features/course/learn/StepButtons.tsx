@@ -12,10 +12,12 @@ import {
 import { useEveningStop } from '../../../state/page/evening.ts'
 import { continueInPlay } from '../../../state/routing/lab-tabs.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../../state/session/lesson.ts'
-import { useProgress } from '../../../state/storage/progress.ts'
+import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
-import { findEveningStep } from '../outline/evening.ts'
-import { findNextLab, findNextStep, LESSON } from '../outline/outline.ts'
+import { loadModule } from '../../../ui/module-loading.ts'
+import { useLoaded } from '../../../ui/use-loaded.ts'
+import type { findAfterLesson } from '../outline/after-lesson.ts'
+import { LESSON } from '../outline/place.ts'
 import { focusStepTitle } from './focus.ts'
 import { ResultCue } from './ResultCue.tsx'
 
@@ -30,14 +32,16 @@ export function goToStep({ lab, active }: StepProps, index: number): void {
   focusStepTitle()
 }
 
-/**
- * Returns the action that follows the lesson: the evening's next item, the first open task or challenge, or the
- * builder's own tools.
- */
-function getFollowUp(lab: AnyLab, stop: number | undefined): { label: string; run: () => void } {
+type AfterLesson = ReturnType<typeof findAfterLesson>
+
+/** The outline of the whole course is needed only at a lesson's end. Without it, the lesson leads to the course's page. */
+const loadOutline = () =>
+  afterFirstPicture(() => loadModule(() => import('../outline/after-lesson.ts'))).catch(() => undefined)
+
+/** Returns the action that follows the lesson: the course's next item, or the builder's own tools. */
+function getFollowUp(lab: AnyLab, after: AfterLesson | undefined): { label: string; run: () => void } {
   if (isSystem(lab)) return { label: 'Open in the builder', run: continueInPlay }
-  const progress = useProgress.getState()
-  const { label, link } = stop === undefined ? findNextStep(lab.id, progress, LESSON) : findEveningStep(progress, stop)
+  const { label, link } = after?.next ?? { label: 'Back to the course', link: '#/course' }
   return { label, run: () => location.assign(link) }
 }
 
@@ -45,6 +49,7 @@ function getFollowUp(lab: AnyLab, stop: number | undefined): { label: string; ru
 function getMainAction(
   props: StepProps,
   stop: number | undefined,
+  after: AfterLesson | undefined,
 ): { label: string; run: () => void; primary?: boolean | undefined } {
   const { lab, active } = props
   if (active.phase === 'changed') return { label: 'Resume lesson', run: resumeStep, primary: true }
@@ -56,7 +61,7 @@ function getMainAction(
   const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
   const next = findNextIndex(active, stop)
   if (next >= 0) return { label: 'Next', run: () => goToStep(props, next), primary }
-  const { label, run } = getFollowUp(lab, stop)
+  const { label, run } = getFollowUp(lab, after)
   // On a phone, the next task's long title would cover the controls of an open goal.
   const short = stop === undefined ? 'Next' : 'Finish lesson'
   return { label: primary || isSystem(lab) ? label : short, run, primary }
@@ -90,16 +95,16 @@ const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.
 export function StepButtons(props: StepProps) {
   const { lab, active } = props
   const stop = useEveningStop(lab.id, LESSON.key)
-  const { label, run, primary } = getMainAction(props, stop)
-  const nextLab = findNextLab(lab.id)
+  const after = useLoaded(loadOutline)?.findAfterLesson(lab.id, stop)
+  const { label, run, primary } = getMainAction(props, stop, after)
   return (
     <footer>
       <OptionalSteps {...props} stop={stop} />
       {isLastStep(active) && active.reached && primary && stop === undefined && (
         <nav aria-label="Course">
-          {label !== nextLab.label && (
-            <a className="button" href={nextLab.link}>
-              {nextLab.label}
+          {after && label !== after.nextLab.label && (
+            <a className="button" href={after.nextLab.link}>
+              {after.nextLab.label}
             </a>
           )}
           <a className="button plain" href="#/course">

@@ -10,7 +10,7 @@ import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../../state/sessi
 import { selectLabProgress, useProgress } from '../../../state/storage/progress.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { Menu } from '../../../ui/Menu.tsx'
-import { LESSON } from '../outline/outline.ts'
+import { LESSON } from '../outline/place.ts'
 import { useAfterRelease } from './after-release.ts'
 import { focusAfterRender } from './focus.ts'
 import { goToStep, StepButtons, type StepProps } from './StepButtons.tsx'

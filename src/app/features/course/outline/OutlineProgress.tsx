@@ -1,9 +1,10 @@
+import type { OutlinePlace } from './place.ts'
 import './outline.css'
 import { useEveningStop } from '../../../state/page/evening.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { findEveningStep } from './evening.ts'
 import { useHomeworkStop } from './homework.ts'
-import { describeItem, findNextStep, type OutlineItem, type OutlinePlace } from './outline.ts'
+import { describeItem, findNextStep, type OutlineItem } from './outline.ts'
 
 /** One segment for each item of an outline, half filled once it is started and filled once it is done. */
 export function OutlineBar({ items }: { readonly items: readonly OutlineItem[] }) {

@@ -4,15 +4,8 @@ import { EVENING_LABS } from '../../../state/page/evening.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { Menu } from '../../../ui/Menu.tsx'
-import {
-  describeItem,
-  describeOutline,
-  describeTime,
-  isAt,
-  isRequired,
-  listExercises,
-  type OutlinePlace,
-} from './outline.ts'
+import { describeItem, describeOutline, describeTime, isAt, isRequired, listExercises } from './outline.ts'
+import type { OutlinePlace } from './place.ts'
 
 /** The link of the task that was open last in each lab. */
 const lastLinks = new Map<string, string>()

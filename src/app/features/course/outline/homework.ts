@@ -1,10 +1,12 @@
 // A path of tasks that a teacher has chosen. It uses the evening's address and its last page.
+
 import type { Progress } from '../../../../course/answers/progress.ts'
 import { challengeTaskKey } from '../../../../course/model/challenge-key.ts'
 import { EVENING_LINK } from '../../../state/page/evening.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
-import { listExercises, type OutlineItem, type OutlinePlace } from './outline.ts'
+import { listExercises, type OutlineItem } from './outline.ts'
+import type { OutlinePlace } from './place.ts'
 
 export interface AssignedItem extends OutlineItem {
   readonly lab: string

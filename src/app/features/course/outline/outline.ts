@@ -5,6 +5,7 @@ import { lessonLink } from '../../../state/page/lab-links.ts'
 import { SYSTEM } from '../../../state/session/system.ts'
 import { selectLabProgress } from '../../../state/storage/progress.ts'
 import recorded from './outline.json' with { type: 'json' }
+import { LESSON, type OutlinePlace } from './place.ts'
 
 /** A lesson, task or challenge of a lab. The outline is recorded from the labs, so that listing it loads none of them. */
 export interface OutlineEntry {
@@ -118,11 +119,6 @@ export function describeTime(items: readonly OutlineEntry[]): string {
   const parts = [rounded >= 60 && `${Math.floor(rounded / 60)} h`, rounded % 60 > 0 && `${rounded % 60} min`]
   return `about ${parts.filter(Boolean).join(' ')}`
 }
-
-/** Where the learner is in an outline. */
-export type OutlinePlace = Pick<OutlineEntry, 'kind' | 'key'>
-
-export const LESSON: OutlinePlace = { kind: 'lesson', key: '' }
 
 export const isAt = (item: OutlinePlace, { kind, key }: OutlinePlace): boolean => item.kind === kind && item.key === key
 
