@@ -77,6 +77,9 @@ jobs:
         shard: [1, 2]
     steps:
       - uses: actions/checkout@v6
+        with:
+          # The release suite takes the last release from the history.
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: 22

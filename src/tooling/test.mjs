@@ -16,7 +16,7 @@ import {
   updateDurations,
   writeDurations,
 } from './tiers.mjs'
-import { freePort, runTool } from './tool.mjs'
+import { freePort, run, runTool } from './tool.mjs'
 
 /** @typedef {import('./tally.mjs').Tally} Tally */
 
@@ -154,13 +154,20 @@ async function extendedSuite(options) {
 }
 
 /**
- * `npm run test:release`: the browser tests again on other screens, themes, browsers and install methods.
+ * `npm run test:release`: the comparison with the last release's readers, and the browser tests again on other screens,
+ * themes, browsers and install methods.
  *
  * @param {readonly string[]} options passed to Playwright
  */
 async function releaseSuite(options) {
   const browserTests = prepareBrowserTests('release')
-  return [await stepOnSite(await buildIfStale(), 'release browser tests', () => browserTests(options))]
+  const compare = async () => {
+    const args = ['--import', './src/tooling/source-hook.mjs', 'tests/compatibility/last-release/main.ts']
+    return tallyStep((await run(process.execPath, args)).code === 0)
+  }
+  const isLaterShard = options.some((option) => /^--shard=(?!1\/)/.test(option))
+  const compared = isLaterShard ? [] : [await step('comparison with the last release', compare)]
+  return [...compared, await stepOnSite(await buildIfStale(), 'release browser tests', () => browserTests(options))]
 }
 
 /**

@@ -133,13 +133,18 @@ export function selectRun(all: readonly Series[], wanted?: string): RunSelection
   const selected = all.filter(({ isSelected }) => isSelected)
   const answered = selected.length > 0 ? undefined : applyAnswer(all, wanted)
   const series = answered?.series ?? all
-  const candidates = selected.length > 0 ? selected : series
-  const runs = listDivisions(candidates).find((each) => namesRuns(each) && each.column !== answered?.column)
-  const isAnswered = answered !== undefined
-  if (!runs) return { series, notices: [], isAnswered }
-  const first = takeFirstRun(candidates, runs)
-  const named = first.series.map((item) => (item.name === wanted ? { ...item, isSelected: true } : item))
-  return { ...first, series: named, isAnswered }
+  let selection: RunSelection = { series, notices: [] }
+  let candidates = selected.length > 0 ? selected : series
+  // A table can number both its runs and the trials within them.
+  for (const { column } of listDivisions(candidates).filter(namesRuns)) {
+    const runs = listDivisions(candidates).find((each) => each.column === column)
+    if (!runs || column === answered?.column) continue
+    const first = takeFirstRun(candidates, runs)
+    candidates = first.series.map((item) => (item.name === wanted ? { ...item, isSelected: true } : item))
+    const question = selection.question ?? first.question
+    selection = { series: candidates, notices: [...selection.notices, ...first.notices], question }
+  }
+  return { ...selection, isAnswered: answered !== undefined }
 }
 
 /** Asks about the first column that divides the series which were added up, and that could name runs as well as parts. */

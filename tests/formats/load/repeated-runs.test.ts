@@ -45,6 +45,7 @@ test.each([
   ['names as text', table('run', ['monday', 'tuesday'])],
   ['numbers that look like status codes', table('run', [200, 201])],
   ['a later number first', table('trial', [2, 1])],
+  ['trials within them', table('run,trial', ['1,1', '1,2', '2,1', '2,2'])],
   ['counts', table('run', [1, 2], 'count', 60)],
   ['a load without a unit', table('run', [1, 2], 'orders')],
   ['the run as the first column', table('run').replace(/^([^,]*),([^,]*)/gm, '$2,$1')],

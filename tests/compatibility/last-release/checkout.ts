@@ -1,0 +1,62 @@
+// Loads the CLI of a commit from Git's history, so that a clean clone needs no network and no second checkout.
+import { execFileSync } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type * as Command from '../../../src/cli/sim-command.ts'
+import type * as Catalog from '../../../src/labs/catalog.ts'
+import type * as Imports from '../../../src/scenario/config/import.ts'
+
+/** Inside `node_modules`, so that the sources find the installed libraries. */
+const FOLDER = resolve('node_modules/.setpoint/releases')
+
+export interface Cli {
+  readonly run: typeof Command.runSimCommand
+  /** Lists the labs that can import a text. */
+  readonly listImportingLabs: (text: string) => Promise<readonly string[]>
+}
+
+/** Returns the first commit that the changelog names. */
+export function readLastRelease(): string {
+  const commit = /^Commit `(\w+)`/m.exec(readFileSync('docs/changelog.md', 'utf8'))?.[1]
+  if (!commit) throw new Error('docs/changelog.md names no release. Expected a line that begins with Commit `<hash>`.')
+  return commit
+}
+
+function resolveCommit(revision: string): string {
+  try {
+    const args = ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`]
+    return execFileSync('git', args, { encoding: 'utf8' }).trim()
+  } catch {
+    throw new Error(`Git's history has no commit ${revision}. In a shallow clone, run: git fetch --unshallow`)
+  }
+}
+
+/** Writes a commit's sources to a folder of their own, once, and returns that folder. */
+function extract(revision: string): string {
+  const commit = resolveCommit(revision)
+  const folder = join(FOLDER, commit)
+  if (existsSync(folder)) return folder
+  // An interrupted run must not leave half a release under the final name.
+  const partial = `${folder}.${process.pid}`
+  mkdirSync(partial, { recursive: true })
+  execFileSync('git', ['archive', `--output=${join(partial, 'sources.tar')}`, commit, 'src', 'package.json'])
+  execFileSync('tar', ['-xf', 'sources.tar'], { cwd: partial })
+  rmSync(join(partial, 'sources.tar'))
+  renameSync(partial, folder)
+  return folder
+}
+
+/** Loads the CLI of a revision, or that of the working tree. */
+export async function loadCli(revision?: string): Promise<Cli> {
+  const root = revision === undefined ? resolve('.') : extract(revision)
+  const load = (path: string) => import(pathToFileURL(join(root, 'src', path)).href)
+  const { runSimCommand }: typeof Command = await load('cli/sim-command.ts')
+  const { findImporters }: typeof Imports = await load('scenario/config/import.ts')
+  const { loadLabs }: typeof Catalog = await load('labs/catalog.ts')
+  const labs = await loadLabs()
+  return {
+    run: runSimCommand,
+    listImportingLabs: async (text) => (await findImporters(text, labs)).map(({ lab }) => lab.id),
+  }
+}

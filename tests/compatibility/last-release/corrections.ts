@@ -1,0 +1,23 @@
+import type { Difference } from './differences.ts'
+
+/** An intended difference from a release. Match its inputs as narrowly as you can, because it excuses all of them. */
+export interface Correction {
+  /** Why the earlier result was wrong, as in the changelog. */
+  readonly reason: string
+  readonly lab: string
+  /** Matches the text of the input. */
+  readonly input: RegExp
+  readonly excuses: readonly Difference['kind'][]
+}
+
+/** The corrections since each release, by its commit. */
+export const CORRECTIONS: Readonly<Record<string, readonly Correction[]>> = {
+  '4049f0a3d': [
+    {
+      reason: 'Repeated runs of one load were added up.',
+      lab: 'autoscaling',
+      input: /\b(run|trial)(\b|_?\d)|_trial_/i,
+      excuses: ['value', 'warning'],
+    },
+  ],
+}
