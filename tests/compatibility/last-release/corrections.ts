@@ -19,5 +19,18 @@ export const CORRECTIONS: Readonly<Record<string, readonly Correction[]>> = {
       input: /\b(run|trial)(\b|_?\d)|_trial_/i,
       excuses: ['value', 'warning'],
     },
+    {
+      reason: 'Consecutive failures within a period ran as any failures within it.',
+      lab: 'circuit-breaker',
+      input: /(consecutive|in a row).*within/,
+      excuses: ['value'],
+    },
+    {
+      reason:
+        'Once only consecutive failures open this breaker, its question about a probe no longer changes the outcome.',
+      lab: 'circuit-breaker',
+      input: /not 5 consecutive failures within 60s.*not probe fails/s,
+      excuses: ['warning'],
+    },
   ],
 }
