@@ -1,15 +1,14 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type Browser, chromium } from '@playwright/test'
-import { preview } from 'vite'
+import type { Browser } from '@playwright/test'
 import { PLAY, playSpeedOf } from '../../src/contract/play.ts'
 import { labIds, loadLab } from '../../src/labs/catalog.ts'
 import { serializeActs } from '../../src/scenario/act-text.ts'
 import { listPlayFaults } from '../../src/scenario/play-faults.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
-import { installedBrowser } from '../../src/tooling/browser.mjs'
 import { build, isBuilt } from '../../src/tooling/build.mjs'
 import { type LoadFigures, measurePlay, openSlowly, type PlayFigures } from './slow-visit.ts'
+import { launchVisitor, startStaticHost } from './static-host.ts'
 import { median, plain, printTable } from './table.ts'
 
 const EXERCISES = 7
@@ -39,17 +38,12 @@ export async function linkToFault(id: string): Promise<string> {
   return `#/${id}/${PLAY}?acts=${encodeURIComponent(acts)}&at=${POSITION_MS * speed}&playing=true`
 }
 
-/** Serves a checkout's site with gzip and HTTP/1.1. */
 async function serve(root: string) {
-  if (!existsSync(join(root, 'dist/index.html'))) throw new Error(`${root} has no built site. Run npm run build there.`)
-  // The worker reuses the page's files, as on any host that allows caching.
-  const headers = { 'Cache-Control': 'max-age=600' }
-  const server = await preview({ configFile: false, root, preview: { port: 0, host: '127.0.0.1', headers } })
-  const site = server.resolvedUrls?.local[0] ?? ''
+  const { address: site, close } = await startStaticHost(join(root, 'dist'))
   /** Earlier builds have no HTML file for each lab. */
   const fileOf = (id: string): string => (existsSync(join(root, `dist/${id}.html`)) ? `${id}.html` : '')
   const addressOf = async (id: string) => (id === HOME ? site : site + fileOf(id) + (await linkToFault(id)))
-  return { addressOf, close: () => server.close() }
+  return { addressOf, close }
 }
 
 async function visit(browser: Browser, address: string, isLab: boolean): Promise<Figures> {
@@ -81,8 +75,7 @@ function compare(title: string, theirs: Figures, ours: Figures): void {
 export async function reportSharedLinks(root: string, rounds: number, ids: readonly string[]): Promise<void> {
   if (!isBuilt() && !(await build())) throw new Error('The site could not be built; the reason is above.')
   const sites = [await serve(root), await serve(resolve())]
-  const executablePath = installedBrowser()
-  const browser = await chromium.launch(executablePath ? { executablePath } : {})
+  const browser = await launchVisitor()
   try {
     const labs: [Figures[], Figures[]] = [[], []]
     for (const id of ids.length > 0 ? ids : [HOME, ...labIds.slice(0, EXERCISES)]) {
@@ -96,6 +89,6 @@ export async function reportSharedLinks(root: string, rounds: number, ids: reado
     if (labs[0].length > 1) compare(`Median of ${labs[0].length} labs`, medianOf(labs[0]), medianOf(labs[1]))
   } finally {
     await browser.close()
-    await Promise.all(sites.map((site) => site.close()))
+    for (const site of sites) site.close()
   }
 }
