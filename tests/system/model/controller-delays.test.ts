@@ -101,6 +101,16 @@ describe('endpoint removal', () => {
 })
 
 describe('the grace period', () => {
+  test.each([
+    ['that listens waits for its preStop sleep', 'workers: 1, queue: 0, serviceTime: 8s', '', 10],
+    ['that is still starting does not wait for its preStop sleep', 'startupTime: 1m, startupProbe: false', deploy, 0],
+  ])('after a liveness failure, a container %s', (_, service, faults, wait) => {
+    const stopping = 'preStop: 10s, terminationGracePeriod: 30s, livenessProbe: { period: 2s, failureThreshold: 1 }'
+    const run = observe(api(`${service}, ${stopping}`, faults, 0.05), 40)
+    const [killed = NaN] = run.times('api-pods.livenessKills')
+    expect(run.times('api-pods.stops').find((time) => time >= killed) - killed).toBeCloseTo(wait)
+  })
+
   test('limits how long a removed replica works, including its preStop sleep', () => {
     const spec = api('replicas: 2, serviceTime: 100s, preStop: 4s, terminationGracePeriod: 10s', '', 1)
     const run = observe(spec, 25, { acts: [{ at: 10_500, set: { 'api.replicas': 1 } }] })

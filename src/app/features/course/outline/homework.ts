@@ -43,8 +43,16 @@ export interface HomeworkStop {
 /** Returns undefined unless the item is part of the homework that the learner is following. */
 export function useHomeworkStop(lab: string, place: OutlinePlace): HomeworkStop | undefined {
   const columns = splitColumns(usePreferences((state) => state.homework) ?? '')
-  const items = listHomework(columns, useProgress())
-  const index = items.findIndex((item) => columnOf(item.lab, item) === columnOf(lab, place))
+  return findHomeworkStop(columns, columnOf(lab, place), useProgress())
+}
+
+export function findHomeworkStop(
+  columns: readonly string[],
+  column: string,
+  progress: Progress,
+): HomeworkStop | undefined {
+  const items = listHomework(columns, progress)
+  const index = items.findIndex((item) => columnOf(item.lab, item) === column)
   if (index < 0) return undefined
   const link = homeworkLink(columns)
   const open = items.slice(index + 1).find(({ done }) => !done)
