@@ -153,11 +153,15 @@ export function explainDeadArrow(
   return canYield ? { reason, yielding: winner.line } : { reason }
 }
 
-/** Explains that an arrow needs a setting above its default, such as a queue that holds 1000 items. */
-export function explainUnusualBound({ guard }: DesignRule): string | undefined {
+/** Finds a setting that an arrow needs above its default, such as the capacity for a queue that holds 1000 items. */
+export function findUnusualBound({
+  guard,
+}: DesignRule): { setting: string; usually: number; atLeast: number } | undefined {
   for (const { atMost, name } of guard?.names ?? []) {
-    if (typeof atMost === 'object' && !canHold(guard, [], [{ name, atMost: atMost.usually, reason: '' }]))
-      return `“${atMost.name}” is above its default of ${atMost.usually}`
+    const allows = (value: number): boolean => canHold(guard, [], [{ name, atMost: value, reason: '' }])
+    if (typeof atMost !== 'object' || allows(atMost.usually)) continue
+    const candidates = guard?.comparisons?.constants.flatMap((value) => [Math.ceil(value), Math.floor(value) + 1]) ?? []
+    return { setting: atMost.name, usually: atMost.usually, atLeast: Math.min(...candidates.filter(allows)) }
   }
   return undefined
 }

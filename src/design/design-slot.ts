@@ -60,6 +60,7 @@ export interface Installer {
   install(lab: AnyLab, slot: AnyDesignSlot, design: Design, text: string): AnyLab
   review(slots: readonly AnyDesignSlot[], text: string): DesignCheck
   findCause(slot: AnyDesignSlot, world: HasDesignSlot, missed: MissedGoal): DesignCause | undefined
+  nameLatestArrow(slot: AnyDesignSlot, world: HasDesignSlot): string
   listTerms(driver: AnyDesignSlot['driver']): readonly DesignTerm[]
 }
 
@@ -98,6 +99,7 @@ export function withDesignSlot<World extends HasDesignSlot, Values>(
         all: () => designSlots,
         selectedBy: (text) => designSlots[indexFor(text)]!,
         findCause: (world, missed) => installer.value.findCause(slot, world as HasDesignSlot, missed),
+        nameLatestArrow: (world) => installer.value.nameLatestArrow(slot, world as HasDesignSlot),
         findHarmfulArrow: (world) => (world as HasDesignSlot).designSlot?.harmfulArrow,
         listInterventions: (world) =>
           Object.keys(answers).flatMap((answer) => (world as HasDesignSlot).designSlot?.interventions[answer] ?? []),

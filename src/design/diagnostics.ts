@@ -64,6 +64,7 @@ export interface Completion {
 
 /** Where a warning is shown, and the smallest edit that resolves it. At most one kind of edit is given. */
 export interface Remedy {
+  readonly needs?: Diagnostic['needs']
   readonly parts?: readonly DrawnPart[]
   /** The offending text in the line, and what to write in its place. */
   readonly words?: string
@@ -142,6 +143,7 @@ export class DiagnosticCollector {
       ...(parts && { parts }),
       ...(fix && { fix }),
       ...(suggests && { suggests }),
+      ...(remedy.needs && { needs: remedy.needs }),
       ...(condition !== undefined && parts?.[0] && { question: parts[0] }),
     })
   }

@@ -13,7 +13,7 @@ import { isCode, type Params, type ParamValues } from '../contract/param.ts'
 import { createPartRegistry } from '../machine/part.ts'
 import type { SimContext } from '../sim/model.ts'
 import { explainDecision } from './account.ts'
-import { findMainCause } from './causes.ts'
+import { findMainCause, nameDecidingArrow } from './causes.ts'
 import { CODE_STREAM, restoreProgram, saveProgram } from './code/instance.ts'
 import type { ProgramImage } from './code/program.ts'
 import type { Design } from './design.ts'
@@ -39,7 +39,7 @@ type AnyDriver = AnyDesignSlot['driver']
 export function enableDesigns(conventions: ConventionsByComponent): void {
   slotConventions.provide(conventions)
   runner.provide(designRunner)
-  installer.provide({ selectSlot, install: installDesign, review, findCause, listTerms })
+  installer.provide({ selectSlot, install: installDesign, review, findCause, nameLatestArrow, listTerms })
 }
 
 function selectSlot(slots: readonly AnyDesignSlot[], text: string): number {
@@ -48,6 +48,9 @@ function selectSlot(slots: readonly AnyDesignSlot[], text: string): number {
     isCode(text) ? adapter.code !== undefined : adapter.component === component
   return Math.max(0, slots.findIndex(suits))
 }
+
+const nameLatestArrow = ({ driver }: AnyDesignSlot, world: HasDesignSlot): string =>
+  nameDecidingArrow(driver.getDesign(world), world.designSlot?.latest)
 
 function findCause(
   { causes = {}, driver }: AnyDesignSlot,

@@ -1,6 +1,6 @@
 import { searchBreadthFirst } from '../base/graph.ts'
 import type { DrawnPart } from '../contract/design/design-parts.ts'
-import { explainDeadArrow, explainUnusualBound } from './dead-arrows.ts'
+import { explainDeadArrow, findUnusualBound } from './dead-arrows.ts'
 import { AFTER, ALWAYS, DECISION_EVENT, type Design, type DesignRule, type DesignVocabulary, NEVER } from './design.ts'
 import type { Completion, DiagnosticCollector } from './diagnostics.ts'
 import { checkFlowchart } from './flow-check.ts'
@@ -123,8 +123,11 @@ class MachineCheck {
     if (reason || arrow.trigger === NEVER) return
     this.#live.push(arrow)
     this.#checkAlternative(arrow)
-    const condition = explainUnusualBound(arrow)
-    if (condition) this.#diagnostics.warn(arrow.line, `${subject} can fire only if ${condition}.`, { parts })
+    const bound = findUnusualBound(arrow)
+    if (!bound) return
+    const { atLeast, setting, usually } = bound
+    const message = `${subject} can fire only if “${setting}” is above its default of ${usually}.`
+    this.#diagnostics.warn(arrow.line, message, { parts, needs: { arrow: subject, setting, atLeast } })
   }
 
   /** Reports a condition that never counts, because another alternative of its label fires without one. */

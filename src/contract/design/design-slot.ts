@@ -37,6 +37,8 @@ export interface Diagnostic {
   readonly suggests?: string
   /** The variable that a note is about, which nothing uses or which never changes. */
   readonly variable?: string
+  /** Set for an arrow that can fire only if a setting is at least this large. `arrow` reads "The arrow from A to B". */
+  readonly needs?: { readonly arrow: string; readonly setting: string; readonly atLeast: number }
   /** In a task: the part that does nothing. */
   readonly idle?: DrawnPart
 }
@@ -172,6 +174,8 @@ export interface DesignSlot<Lab> extends DesignExercises {
   readonly findHarmfulArrow: (world: unknown) => TakenArrow | undefined
   /** For a flowchart: the latest branch to each decision other than the default, such as a rejection, in declared order. */
   readonly listInterventions: (world: unknown) => readonly TakenArrow[]
+  /** Names the arrow that led to the latest decision, "the arrow from Open to Closed (success)", or else the start. */
+  readonly nameLatestArrow: (world: unknown) => string
   /** Explains the first infinite loop of a design's run, if it had one. */
   readonly findLoop: (world: unknown) => DesignCause | undefined
   /** Returns the lab with the design installed, or the unmodified lab if the design is empty or invalid. */

@@ -31,8 +31,9 @@ export function explainMiss({ check, lab, run, scenario }: CheckResult, otherwis
   const miss = findMiss(shown ?? [], result)
   if (!miss) return undefined
   const found = miss.showAt && runToCondition(lab, scenario, miss.showAt, run.now)
-  const text = fillResultText(lab, miss.text, result).replaceAll('{state}', () =>
-    nameDesignState(lab, found ?? replayTo(lab, scenario, otherwise)),
-  )
+  const moment = () => found ?? replayTo(lab, scenario, otherwise)
+  const text = fillResultText(lab, miss.text, result)
+    .replaceAll('{state}', () => nameDesignState(lab, moment()))
+    .replaceAll('{arrow}', () => lab.designSlot?.nameLatestArrow(moment().world) ?? '')
   return { text, run: { scenario, position: found?.position ?? endOf(otherwise), end: run.now } }
 }

@@ -9,7 +9,7 @@ import type { ChallengeTask } from '../model/challenge-task.ts'
 import type { CodingTask } from '../model/coding-task.ts'
 import type { DiagramTask, TaskAnswer } from '../model/course-task.ts'
 import type { CourseTask } from '../model/task-kinds.ts'
-import { asTaskDesign } from '../model/task-reading.ts'
+import { asTaskDesign, fitToTask } from '../model/task-reading.ts'
 import { codeScenario, type TaskVerdict, toRunnableDiagram } from '../model/task-run.ts'
 import { findMissedGoal } from '../model/verdict-text.ts'
 import { type Attempt, endOf } from './attempt.ts'
@@ -63,7 +63,7 @@ function checkDiagram(lab: AnyLab, task: DiagramTask, answer: TaskAnswer): TaskV
   const slot = lab.designSlot!.selectedBy(designOf(task.reference))
   if (slot.selectedBy(text) !== slot)
     return { passed: false, text: `This diagram is for another component. The task is about “${slot.title}”.` }
-  const review = slot.review(asTaskDesign(slot, text))
+  const review = fitToTask(slot.review(asTaskDesign(slot, text)), task)
   if (review.runs) {
     const judge = (design: string): TaskVerdict => {
       const attempt = { lab, task, answer: toRunnableDiagram(lab, { ...answer, [DESIGN]: design }) }

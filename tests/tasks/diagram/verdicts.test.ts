@@ -199,3 +199,62 @@ test('a lock that misses only its last requirement gets the hint for that one', 
   expect(listHints(task, failed)).toEqual([expect.stringContaining('the sender holds the lock')])
   expect(listHints(task, -1)).toEqual(task.hints)
 })
+
+const queue = (...arrows: readonly string[]): string =>
+  [designOf(subjectOf('4.1').task.starter), ...arrows].join('\n  ')
+const watermarks = (high: number, low: number) => [
+  `Accepting --> Pressuring : [size > ${high}]`,
+  `Pressuring --> Accepting : [size < ${low}]`,
+]
+const red = (begins: number, ends: number) => [
+  `Pressuring --> Rejecting : [size >= ${begins}]`,
+  `Rejecting --> Pressuring : [size < ${ends}]`,
+]
+const bands = (...lines: readonly string[]): string => ['flowchart TD', '%% setpoint: 2', ...lines].join('\n')
+
+test.each([
+  ['4.1', queue(...watermarks(70, 40)), /never reached: .* the arrow from Accepting to Pressuring/],
+  [
+    '4.1',
+    queue(...watermarks(70, 40), ...red(100, 100)),
+    /ends too soon: the arrow from Rejecting to Pressuring .* 99 items/,
+  ],
+  ['4.1', queue(...watermarks(50, 20), ...red(95, 95)), /too late: the arrow from Pressuring to Rejecting .* 95 items/],
+  ['4.1', queue(...watermarks(50, 50), ...red(85, 85)), /by the arrow from (Accepting|Pressuring) to /],
+  [
+    '4.2',
+    bands(
+      'S[Item] --> A{size > 600?}',
+      'A -->|Yes| Y[yellow]',
+      'A -->|No| B{size > 800?}',
+      'B -->|Yes| R[red]',
+      'B -->|No| G[green]',
+    ),
+    /never reached: .* the arrow from “.* 600 items\?” to “Signal yellow” \(Yes\)/,
+  ],
+  ['4.2', changed('4.2', '800', '1000'), /too late: the arrow from “.* 1000 items\?” to “Signal red” \(No\)/],
+])('%s: the verdict names the wrong arrow, and how the task differs from the lesson (%#)', (key, design, cause) => {
+  const { text } = check(key, design)
+  expect(text).toMatch(cause)
+  expect(text).toContain('Unlike in the lesson')
+})
+
+test.each([
+  [70, 40, 100, 70],
+  [50, 20, 100, 60],
+  [50, 20, 85, 85],
+])(
+  '4.1 passes as the lesson and its verdicts advise: yellow from %i to %i, red from %i to %i',
+  (high, low, from, to) => {
+    expect(check('4.1', queue(...watermarks(high, low), ...red(from, to))).passed).toBe(true)
+  },
+)
+
+test.each([
+  ['4.2', '800', '1000', undefined],
+  ['4.2', '800', '1001', /can never fire, because “capacity” is 1,000 in this task/],
+  ['4.1', '>= 85', '> 100', /“capacity” is above its default of 100/],
+])('%s: with %s changed to %s, the warning about the capacity is %s', (key, from, to, warning) => {
+  const found = check(key, changed(key, from, to)).readings?.find((reading) => reading.includes('“capacity”'))
+  expect(found).toEqual(warning && expect.stringMatching(warning))
+})

@@ -136,6 +136,7 @@ function Work({ attempt, running, stacked, onSelect }: WorkProps) {
       {task.kind === 'diagram' ? (
         <DesignWorkspace
           isTask
+          task={task}
           expected={designOf(task.reference)}
           questioned={verdict?.questioned}
           key={source}

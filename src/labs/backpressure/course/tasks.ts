@@ -10,6 +10,8 @@ import type { params } from '../params/index.ts'
 
 type P = typeof params
 
+const LARGE_QUEUE = 1000
+
 const served = metric<P>('Served', 'served', 'items', { tone: 'fine' })
 const signalScreen: LessonScreen<P> = { metrics: [served, 'lost', 'depth'], chart: 'depth' }
 
@@ -79,6 +81,41 @@ export const staysGreen = (capacity: number): Requirement =>
     })),
   })
 
+const ROGUE = 'Unlike in the lesson, one producer ignores yellow, and only red stops it.'
+
+/** Tells apart a red that is never reached, one that ends too soon, and one that begins too late. */
+function listRogueMisses(depth: number): readonly Miss[] {
+  const isDeep = { value: 'meanDepth', above: depth }
+  const opening = `The queue held {meanDepth} items on average. ${ROGUE}`
+  return [
+    {
+      when: [isDeep, { value: 'redDepth', equals: 0 }],
+      text: `${opening} Red is never reached: at a depth of ${depth + 1}, the signal still comes from {arrow}.`,
+      showAt: { probe: 'depth', atLeast: depth + 1 },
+    },
+    {
+      // The flowchart of the large queue has no memory, so its red can only begin earlier.
+      when: [
+        isDeep,
+        { value: 'redEndDepth', above: 0 },
+        { value: 'redDepth', atLeast: 'capacity' },
+        { value: 'capacity', below: LARGE_QUEUE },
+      ],
+      text:
+        `${opening} Red begins when the queue is full and ends too soon: {arrow} is taken at {redEndDepth} items. ` +
+        'Let the queue drain much further first. Red can also begin earlier, if yellow begins 30 items before it.',
+      showAt: { probe: 'redEndDepth', atLeast: 1 },
+    },
+    {
+      when: [isDeep, { value: 'redDepth', above: depth }],
+      text:
+        `${opening} Red begins too late: {arrow} is first taken at {redDepth} items. ` +
+        `Begin red below ${depth}, and yellow early enough to leave its headroom below that.`,
+      showAt: { probe: 'redDepth', atLeast: 1 },
+    },
+  ]
+}
+
 /** One producer ignores every signal, so only rejection can keep the mean depth below `depth`. */
 const withRogueProducer = (capacity: number, depth: number): Requirement =>
   requirement('rogue', `If a producer ignores the signal, serve 1,000 in 16 s at a mean depth below ${depth}`, {
@@ -91,22 +128,12 @@ const withRogueProducer = (capacity: number, depth: number): Requirement =>
       { probe: 'served', atLeast: 1000 },
     ],
     seeds: [0, 1],
-    misses: [
-      {
-        when: [{ value: 'meanDepth', above: depth }],
-        text:
-          'The queue held {meanDepth} items on average. A producer that ignores the signal is stopped only by red, ' +
-          `which rejects its items, and red does not come before a depth of ${depth}.`,
-        showAt: { probe: 'depth', atLeast: depth + 1 },
-      },
-    ],
+    misses: listRogueMisses(depth),
   })
 
 const states = [VERSION_MARKER, '[*] --> Accepting', 'Pressuring : item / yellow', 'Rejecting : item / red']
 
 const flowchart = (...lines: readonly string[]): string => ['flowchart TD', VERSION_MARKER, ...lines].join('\n  ')
-
-const LARGE_QUEUE = 1000
 
 const slowNetwork: Check<P> = {
   preset: 'cascade',
@@ -125,6 +152,9 @@ export const tasks: readonly CourseTask<P>[] = [
       '**Pressuring** signals yellow, which pauses the producers 200 ms later. **Rejecting** signals red and ' +
       'rejects new items. Draw arrows between the states, and choose your own thresholds with the condition ' +
       '“the queue holds … items”.',
+    background:
+      'Unlike in the lesson, each change of the signal is counted, and one producer may ignore yellow. So the two ' +
+      'watermarks need a gap, and red must keep the queue from staying full.',
     starter: { design: stateDiagram(...states) },
     requirements: [
       requirement(
@@ -154,8 +184,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [{ value: 'signals', above: 50 }],
             text:
-              'The signal changed {signals} times. That happens if the size that starts a signal is too close to the ' +
-              'size that ends it, or if something other than the size switches it.',
+              'The signal changed {signals} times, the 51st time by {arrow}. Unlike in the lesson, each change counts. ' +
+              'Keep the size that ends a signal far below the size that starts it, and let only the size switch it.',
             showAt: { probe: 'signals', atLeast: 51 },
           },
         ],

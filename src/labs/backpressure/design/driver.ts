@@ -137,6 +137,8 @@ export function evaluateDesign(world: PressureWorld, ctx: PressureContext, item:
   incrementDesignCounter(world, 'signals')
   if (before === 'green' && getDesignCounter(world, 'losses') === 0)
     world.designSlot!.tally['signalDepth'] = world.queue.fifo.size
+  const edge = answer === 'red' ? 'redDepth' : before === 'red' && 'redEndDepth'
+  if (edge && getDesignCounter(world, edge) === 0) incrementDesignCounter(world, edge, world.queue.fifo.size)
   designDriver.blame(world, ctx, 'flaps')
   return true
 }

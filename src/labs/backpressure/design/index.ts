@@ -1,5 +1,7 @@
+import type { Probe } from '../../../contract/chart.ts'
 import { gauge } from '../../../contract/declare.ts'
 import type { DesignTask } from '../../../contract/design/design-slot.ts'
+import type { Params } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import { updateDesignSignal } from '../model/transitions.ts'
@@ -114,6 +116,13 @@ const exercise = `stateDiagram-v2
         Full --> Dropping: Reject New Items
     end`
 
+/** A queue depth that the design's driver has noted, or 0 until then. */
+const depthProbe = (key: string, label: string): Probe<Params, PressureWorld> => ({
+  ...createDesignCounterProbe(key, label),
+  kind: 'level',
+  covers: 'latest',
+})
+
 const lossUnder: Readonly<Record<string, string>> = {
   green: 'signals green while the queue is full, so producers keep sending and their items are lost',
   yellow: 'signals yellow, but items that are still arriving overflow the queue',
@@ -134,16 +143,10 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
   probes: {
     signals: createDesignCounterProbe('signals', 'Signal changes'),
     heldBack: gauge('Backpressure signal on', '', (world) => Number(currentSignal(world) !== 'green')),
-    signalDepth: {
-      ...createDesignCounterProbe('signalDepth', 'Depth at which green last ended before a loss'),
-      kind: 'level',
-      covers: 'latest',
-    },
-    lossDepth: {
-      ...createDesignCounterProbe('lossDepth', 'Depth at the first loss, if the signal was not green'),
-      kind: 'level',
-      covers: 'latest',
-    },
+    signalDepth: depthProbe('signalDepth', 'Depth at which green last ended before a loss'),
+    lossDepth: depthProbe('lossDepth', 'Depth at the first loss, if the signal was not green'),
+    redDepth: depthProbe('redDepth', 'Depth at which red first began'),
+    redEndDepth: depthProbe('redEndDepth', 'Depth at which red first ended'),
   },
   causes: {
     loses: { above: ['lost'], text: ({ state, decision }) => `${state} ${lossUnder[decision]}.` },

@@ -59,8 +59,9 @@ const failsFast = (dependency: Dependency, name: string): Requirement<P> =>
       },
       {
         text:
-          `Readiness still responds with 200 without the ${name}. By {pause.time}, pods had accepted {dependencyErrors} ` +
-          'requests that could only fail. Readiness fails only if it reads a failing critical check.',
+          `Unlike in the lesson, no request can do without the ${name}, but readiness still responds with 200. By ` +
+          '{pause.time}, pods had accepted {dependencyErrors} requests that could only fail. Readiness fails only if it ' +
+          'reads a failing critical check.',
         showAt: { probe: 'failing', atLeast: 1 },
       },
     ],
@@ -79,6 +80,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'or Unhealthy (503). No request can do without the database or the API. The cache only saves time, and the queue ' +
       'carries background jobs. Decide which checks are **critical**, and which checks each probe reads.',
     background:
+      'Unlike in the lesson, the cache cannot stand in for the database. ' +
       'If **the cache is critical** or **the queue is critical**, its failure makes a pod Unhealthy. ' +
       'Otherwise the pod is only Degraded, and passes its probes.',
     controls: [

@@ -4,6 +4,7 @@ import { isAbout, type ReadingRow } from '../../../../contract/design/design-rea
 import { DESIGN, type DesignCheck, type DesignSlot, type Diagnostic } from '../../../../contract/design/design-slot.ts'
 import { TASK_MARKER, withoutTaskMarker } from '../../../../contract/design/task-marker.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { DiagramTask } from '../../../../course/model/course-task.ts'
 import { withTaskReading } from '../../../../course/model/task-reading.ts'
 import { explainTransition } from '../../../state/run/inspection.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -36,6 +37,8 @@ interface Props {
   readonly opensSource?: boolean
   /** Whether the text is the answer to a task, which reads informal labels more strictly. */
   readonly isTask?: boolean
+  /** The task, whose settings decide which arrows can fire. */
+  readonly task?: DiagramTask
   /** A finished design, for whose arrows the layout leaves room. */
   readonly expected?: string | undefined
   /** The subject of the row that a task's verdict asks about. */
@@ -111,7 +114,7 @@ function useAskedRows({ lab, text, isTask, questioned }: Props, rows: readonly R
 /** Edits a design on its diagram, in the table of how it was read, or as Mermaid source. The diagram is live while it runs. */
 export function DesignWorkspace(props: Props) {
   const { lab: plain, text, onChange, onRun, opensSource = false, isTask = false, expected, questioned } = props
-  const lab = useMemo(() => (isTask ? withTaskReading(plain) : plain), [isTask, plain])
+  const lab = useMemo(() => (isTask ? withTaskReading(plain, props.task) : plain), [isTask, plain, props.task])
   const designSlot = lab.designSlot!.selectedBy(text)
   const editor = useEditor(designSlot, text, onChange)
   const { design } = editor
