@@ -8,9 +8,18 @@ const DELAY = 350
 export default function Tooltip() {
   const [shown, setShown] = useState<Element>()
   const tooltip = useRef<HTMLDivElement>(null)
+  const [text, setText] = useState<string | null>(null)
+  // A press can change the hint of the focused element, as when a fault's button becomes its repair.
   useLayoutEffect(() => {
-    if (shown && tooltip.current) placeTooltip(tooltip.current, shown)
+    const read = (): void => setText(shown?.getAttribute('data-hint') ?? null)
+    const observer = new MutationObserver(read)
+    if (shown) observer.observe(shown, { attributeFilter: ['data-hint'] })
+    read()
+    return () => observer.disconnect()
   }, [shown])
+  useLayoutEffect(() => {
+    if (shown && text && tooltip.current) placeTooltip(tooltip.current, shown)
+  }, [shown, text])
   useEffect(() => {
     let waiting: ReturnType<typeof setTimeout> | undefined
     // A pressed element gets no tooltip, which could cover the result of the press.
@@ -56,7 +65,6 @@ export default function Tooltip() {
       document.removeEventListener('keydown', pressed)
     }
   }, [])
-  const text = shown?.getAttribute('data-hint')
   if (!text) return null
   return (
     <div className="hint" ref={tooltip} aria-hidden>

@@ -116,6 +116,8 @@ export function FaultButton({ lab, fault }: { readonly lab: AnyLab; readonly fau
     <button
       type="button"
       className="button fault-button"
+      // Screen readers speak a new name of the focused button if it is an attribute, but not if it is content.
+      aria-label={qualifiedLabel(declared)}
       data-marked={name === marked || undefined}
       data-hint={key ? `${help} (${key.toUpperCase()})` : help}
       onClick={() => void triggerAction(name)}

@@ -57,12 +57,6 @@ export function TaskCheck({ attempt, item, children }: TaskCheckProps) {
   return (
     <div className="task-check">
       {children}
-      {verdict?.passed && mustKeep(attempt) && (
-        <button type="button" className="button primary outline-next" onClick={keep}>
-          Keep this answer
-        </button>
-      )}
-      {isSolved && <AfterSolved attempt={attempt} next={next} />}
       <PassingAnswerButton attempt={attempt} solution={solution} />
       {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={check} />}
       <div className="task-actions">
@@ -73,6 +67,15 @@ export function TaskCheck({ attempt, item, children }: TaskCheckProps) {
         >
           {job.running ? 'Cancel' : 'Check'}
         </button>
+        {/* These follow Check, so that Tab leads on from a verdict. They are drawn above it, so that Check stays in place. */}
+        {verdict?.passed && mustKeep(attempt) && (
+          <div className="task-onward">
+            <button type="button" className="button primary outline-next" onClick={keep}>
+              Keep this answer
+            </button>
+          </div>
+        )}
+        {isSolved && <AfterSolved attempt={attempt} next={next} />}
         <HelpButtons attempt={attempt} />
         {!isSolved && (
           <a className="button plain" href={next.link} title={next.label}>
@@ -106,7 +109,7 @@ function AfterSolved({
 
 /** Moves the keyboard focus to Check from a button that is about to disappear. */
 const focusCheck = ({ currentTarget }: React.MouseEvent): void =>
-  currentTarget.parentElement?.querySelector<HTMLElement>('.task-actions > button')?.focus()
+  currentTarget.closest('.task-check')?.querySelector<HTMLElement>('.task-actions > button')?.focus()
 
 /** The way back after a solved task has been edited. */
 function PassingAnswerButton({

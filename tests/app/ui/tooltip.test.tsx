@@ -1,0 +1,18 @@
+// @vitest-environment happy-dom
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import { expect, test, vi } from 'vitest'
+import Tooltip from '../../../src/app/ui/Tooltip.tsx'
+
+test('a tooltip follows the hint of its element', async () => {
+  const button = document.body.appendChild(document.createElement('button'))
+  const host = document.body.appendChild(document.createElement('div'))
+  const root = createRoot(host)
+  flushSync(() => root.render(<Tooltip />))
+  button.dataset['hint'] = 'Stops the backend'
+  button.dispatchEvent(new Event('pointerover', { bubbles: true }))
+  await vi.waitFor(() => expect(host.textContent).toBe('Stops the backend'), 10_000)
+  button.dataset['hint'] = 'Restores the backend'
+  await vi.waitFor(() => expect(host.textContent).toBe('Restores the backend'), 10_000)
+  root.unmount()
+})
