@@ -112,8 +112,8 @@ export type Point = readonly [x: number, y: number]
 export interface XYPlot {
   readonly x: Axis
   readonly y: Axis
-  /** At most four; the first is the main one. */
-  readonly curves: readonly { readonly name: string; readonly points: readonly Point[] }[]
+  /** At most four; the first is the main one. A curve with an `object` is named at its end, where a lesson can mark it. */
+  readonly curves: readonly { readonly name: string; readonly points: readonly Point[]; readonly object?: string }[]
   /** The run's current operating point. */
   readonly here?: Point | undefined
   /** One sentence that explains how to read the plot. */

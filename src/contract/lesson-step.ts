@@ -164,7 +164,7 @@ export interface Miss {
   readonly when?: readonly Claim[]
   /**
    * What went wrong and why. It must be true of every run that reaches it. `{name}` is a value at the end of the run.
-   * In a diagram task, `{state}` is the name of the learner's state at `showAt`.
+   * In a diagram task, `{state}` is the name of the learner's state at `showAt`, and `{arrow}` the arrow that led there.
    */
   readonly text: string
   /** A task's failing run opens where this first holds. */
@@ -210,6 +210,11 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
   readonly text: string
   /** Set if the evening passes over this step, because its task does not need it. */
   readonly isOptional?: true
+  /**
+   * What the lab's tasks also need, shown below the result, in at most 200 characters. It can name parameters. Its slides
+   * have addresses of their own, such as `headroom.1`, so it can be added to a released step.
+   */
+  readonly addition?: string
   /** The virtual time at which playback starts. Defaults to 0. */
   readonly from?: Millis
   /**
@@ -217,6 +222,8 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
    * `from`. A list has a still for each slide, and its last serves the rest.
    */
   readonly still?: Still<P> | readonly Still<P>[]
+  /** What the last slide of `result` shows, if that tells of a time after the pause point. */
+  readonly laterStill?: Pick<Still, 'at'>
   /** The figures of the first slides of `text` and of `result`, where their marked terms would select others. */
   readonly figures?: { readonly text?: readonly SlideFigure[]; readonly result?: readonly SlideFigure[] }
   /** Defaults to real time. Playback from `from` to the pause point must take between 2 s and 20 s. */

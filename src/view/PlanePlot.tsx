@@ -8,6 +8,8 @@ const LEFT = 44
 const RIGHT = 20
 const TOP = 26
 const BOTTOM = 40
+/** Beyond this share of the width, a curve's name stands above its end, because there is no room after it. */
+const LABEL_REACH = 0.6
 const DASHES = ['', '2 4', '10 4', '10 3 2 3']
 
 /** An XY chart with curves and a marker at the run's current operating point. */
@@ -69,6 +71,22 @@ function Drawing({ x, y, curves, here, width, height }: XYPlot & { readonly widt
           points={line(points)}
         />
       ))}
+      {curves.map(({ name, object, points }) => {
+        const end = points.at(-1)
+        if (!object || !end) return null
+        const isAtEdge = normalize(x, end[0]) > LABEL_REACH
+        return (
+          <text
+            key={name}
+            data-object={object}
+            x={left(end[0]) + 6}
+            y={top(end[1]) - (isAtEdge ? 10 : 0)}
+            textAnchor={isAtEdge ? 'end' : 'start'}
+          >
+            {name}
+          </text>
+        )
+      })}
       {here && <circle className="plot-here" cx={left(here[0])} cy={top(here[1])} r="7" />}
     </>
   )

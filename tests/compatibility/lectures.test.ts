@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest'
-import { findOpeningSlide, readProgram } from '../../src/app/state/lecture/address.ts'
+import { createLectureLink, findOpeningSlide, readProgram } from '../../src/app/state/lecture/address.ts'
 import { listSlides } from '../../src/app/state/lecture/slides.ts'
 import { listCountedBeats } from '../../src/app/state/run/walkthrough/chapters.ts'
 import { withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
@@ -99,4 +99,15 @@ test('each slide of a story in 0.13.0 opens the beat that tells it in the abridg
   }
   for (const [addresses, title] of Object.entries(released))
     for (const address of addresses.split(' ')) expect(open(address), address).toBe(title)
+})
+
+test.each(labsWithLesson)('%s: each slide’s link opens that slide, also in a sequence', async (lab) => {
+  const { topics } = await readProgram(`#/${lab}?slide=1`)
+  const slides = listSlides(topics)
+  const sequence = { title: '', moments: [{ link: `/${lab}?lesson=1`, title: '', caption: '', speed: 1 }] }
+  for (const [index] of slides.entries())
+    for (const within of [undefined, sequence]) {
+      const program = await readProgram(`#${createLectureLink({ index, slides, topics }, within)}`)
+      expect(findOpeningSlide(slides, program)).toEqual({ index })
+    }
 })

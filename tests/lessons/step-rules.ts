@@ -38,6 +38,7 @@ function* checkTexts(lab: AnyLab, step: LessonStep, result: DemonstrationResult)
   const { question, options = [] } = step.prediction ?? {}
   const early: (readonly [TextKind, string])[] = [
     ['text', step.text],
+    ...(step.addition === undefined ? [] : [['addition', step.addition] as const]),
     ...(step.screen.compare === undefined ? [] : [['label', step.screen.compare] as const]),
     ...(question === undefined ? [] : [['question', question] as const]),
     ...options.map(({ label }) => ['label', label] as const),

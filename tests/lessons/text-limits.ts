@@ -5,6 +5,7 @@ const MAX_LENGTH = {
   title: 44,
   text: 280,
   result: 300,
+  addition: 200,
   question: 140,
   label: 60,
   feedback: 160,

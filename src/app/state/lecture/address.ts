@@ -95,21 +95,29 @@ export async function readProgram(address: string): Promise<Program> {
   return { topics, topic: 0, slide: query.get('slide') ?? undefined, step: Number(query.get('lesson')), problems: [] }
 }
 
+/** Lists the values of `slide`, other than whole numbers, that open a slide. Its own link has the first. */
+function listAddresses(slide: Slide | undefined): readonly string[] {
+  if (slide?.kind === 'beat') return slide.addresses
+  return slide?.kind === 'step' && slide.address !== undefined ? [slide.address] : []
+}
+
+const timesCounted = (slide: Slide): number =>
+  slide.kind === 'beat' ? slide.timesCounted : Number(listAddresses(slide).length === 0)
+
 const listCountedSlides = (slides: readonly Slide[], topic: number): readonly Slide[] =>
   slides
     .filter((each) => each.topic === topic)
-    .flatMap((each) => Array.from({ length: each.kind === 'beat' ? each.timesCounted : 1 }, () => each))
+    .flatMap((each) => Array.from({ length: timesCounted(each) }, () => each))
 
 /** Returns the index of the slide that a program opens at. */
 export function findOpeningSlide(slides: readonly Slide[], { slide, step = 0, topic }: Program) {
-  const beat = slides.findIndex(
-    (each) => each.topic === topic && each.kind === 'beat' && each.addresses.includes(slide ?? ''),
-  )
-  if (beat >= 0) return { index: beat }
+  const isNamed = (each: Slide): boolean =>
+    slide === undefined ? each.kind === 'step' && each.number === step : listAddresses(each).includes(slide)
+  const named = slides.findIndex((each) => each.topic === topic && isNamed(each))
+  if (named >= 0) return { index: named }
   const own = listCountedSlides(slides, topic)
   const { index, problem } = readNearestIndex(slide ?? '1', own.length, 'slide')
-  const ofStep = slide === undefined ? own.find((each) => each.kind === 'step' && each.number === step) : undefined
-  return { index: slides.indexOf(ofStep ?? own[index]!), problem }
+  return { index: slides.indexOf(own[index]!), problem }
 }
 
 /** Returns the link of a topic without a slide, or undefined if its run is too long. */
@@ -125,9 +133,9 @@ export function createTopicLink(topic: Topic): string | undefined {
 export function createLectureLink({ index, slides, topics }: Deck, sequence: Sequence | undefined): string | undefined {
   const shown = slides[index]
   const topic = shown?.topic ?? 0
-  const slide = shown?.kind === 'beat' ? shown.addresses[0] : listCountedSlides(slides, topic).indexOf(shown!) + 1
+  const slide = listAddresses(shown)[0] ?? listCountedSlides(slides, topic).indexOf(shown!) + 1
   if (sequence)
-    return `${encodeSequenceLink(sequence)}&moment=${topic + 1}${Number(slide) > 1 ? `&slide=${slide}` : ''}`
+    return `${encodeSequenceLink(sequence)}&moment=${topic + 1}${slide === 1 || slide === 0 ? '' : `&slide=${slide}`}`
   const link = topics[topic] && createTopicLink(topics[topic])
   if (link === undefined) return undefined
   return link.includes('?') ? withDisplayOptions(link, { slide }) : `${link}?slide=${slide}`

@@ -57,7 +57,9 @@ export interface StepSlide extends Placed {
   readonly quantities: readonly string[]
   /** Whether it shows the run at its start, plays it to its pause point, or shows it there. */
   readonly shows: 'start' | 'motion' | 'end'
-  /** What it shows in place of the start. */
+  /** The value of `slide` in its link, if it was added after its lesson's release. Whole numbers count the others. */
+  readonly address?: string | undefined
+  /** What it shows in place of the start, or of the pause point. */
   readonly still?: Still | undefined
   readonly hasControls: boolean
 }

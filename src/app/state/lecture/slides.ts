@@ -12,7 +12,9 @@ import { chooseFigure, listQuantities } from './step-figures.ts'
 import { splitThoughts } from './thoughts.ts'
 
 type Draft = Pick<StepSlide, 'role' | 'text' | 'shows'> &
-  Partial<Pick<StepSlide, 'hasControls' | 'still' | 'title'>> & { readonly figure?: SlideFigure | undefined }
+  Partial<Pick<StepSlide, 'address' | 'hasControls' | 'still' | 'title'>> & {
+    readonly figure?: SlideFigure | undefined
+  }
 
 /** A slide whose section is counted within its topic. */
 type Unplaced<Each = Slide> = Each extends Slide ? Omit<Each, 'topic'> : never
@@ -106,9 +108,13 @@ function draftStep(lab: AnyLab, step: LessonStep): readonly Draft[] {
       shows: 'end',
       figure: figures?.result?.[index],
       hasControls: offersControls && !all[index + 1],
+      still: all[index + 1] ? undefined : step.laterStill,
     }),
   )
-  return [...setup, ...draftActivity(lab, step, setup.length), ...result]
+  const added = (step.addition === undefined ? [] : splitThoughts(step.addition)).map(
+    (text, index): Draft => ({ role: 'result', text, shows: 'end', address: `${step.key}.${index + 1}` }),
+  )
+  return [...setup, ...draftActivity(lab, step, setup.length), ...result, ...added]
 }
 
 function listLessonSlides({ lab, lesson }: LessonTopic): readonly Unplaced[] {

@@ -137,7 +137,8 @@ export class StepPlayer {
     if (staysAtStart || signal.aborted) return true
     const result = await measuring
     if (motion && !(await playTo(result.position, useSession.getState().speed, signal))) return false
-    if (!signal.aborted) await this.#open(slide, move, result.position)
+    const end = slide.role === 'result' && still ? { time: still.at, event: LAST_EVENT } : result.position
+    if (!signal.aborted) await this.#open(slide, move, end)
     if (!signal.aborted && slide.role !== 'transitions') tellResult(slide, move, result)
     return true
   }

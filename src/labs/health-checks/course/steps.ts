@@ -154,6 +154,7 @@ export const lesson: Lesson<P> = {
       from: 15_000,
       speed: 5,
       still: { at: 33_000 },
+      laterStill: { at: 43_000 },
       pauseAt: { part: 'container.livenessKills' },
       screen: { metrics: ['failed'], chart: 'rotation', series: ['orders'] },
       stepThrough: 'Step through the hung pod’s transitions until it is killed.',
@@ -161,7 +162,7 @@ export const lesson: Lesson<P> = {
       why: { question: 'Why was the pod killed?', part: 'container.livenessKills' },
       result:
         'Readiness took the pod out of rotation, and **[liveness](container.livenessKills) killed it at ' +
-        '{last.container.livenessKills}**. The restarted pod needs {startTime} to [start](container.starting), and gets ' +
+        '{last.container.livenessKills}**. The restarted pod needs {startTime} to [start](pods), and gets ' +
         'traffic only after it has passed a readiness probe.',
       claims: [
         { value: 'last.container.unreadies', below: 'last.container.livenessKills' },
@@ -331,6 +332,9 @@ export const lesson: Lesson<P> = {
       result:
         '**Every pod stayed Ready** and kept serving from the cache. The {failed} requests that failed all needed ' +
         'the database, so no probe could have saved them.',
+      addition:
+        'If no request can do without a [dependency](dependencies), it is **critical**, and readiness should check it. ' +
+        'If any other fails, the pod is only **Degraded** and stays Ready.',
       claims: [
         { value: 'removals', equals: 0 },
         { value: 'restarts', equals: 0 },

@@ -25,15 +25,15 @@ export const lesson: Lesson<typeof params> = {
       screen: { ...single, metrics: [changes] },
       why: { question: 'Why did it turn on?', part: 'own.turnsOn' },
       result:
-        'Utilization rose to {level}, and the switch turned on {delay} later. The readings scatter around the true ' +
-        'value because of measurement **noise**. Far from the threshold, this noise does no harm.',
+        'Utilization rose to {level}, and the switch turned on {delay} later. The readings scatter around the [true ' +
+        'value](level) because of measurement **noise**. Far from the threshold, this noise does no harm.',
       claims: [{ state: 'own.on' }, { value: 'changes', equals: 1 }, { value: 'delay', atMost: 500 }],
     },
     {
       key: 'flapping',
       title: 'Make the switch flap',
       text:
-        'The true utilization now stays constant, so the [spare pool](pool) should start once or never. A typical ' +
+        'The [true utilization](level) now stays constant, so the spare pool should start once or never. A typical ' +
         '[reading](readings) is wrong by about {noise} in either direction.',
       scenario: { set: { band: 0, level: 0.62 }, keepActs: false },
       pauseAt: { at: 20_000 },
@@ -238,7 +238,7 @@ export const lesson: Lesson<typeof params> = {
       title: 'Stability costs time',
       text:
         'Each curve shows how one technique trades flapping against detection delay, and the dot is your switch. The ' +
-        'fourth technique, a **cooldown**, blocks all changes for a fixed time after each one.',
+        'fourth technique, a **[cooldown](cooldown)**, blocks all changes for a fixed time after each one.',
       scenario: { set: { level: 0.79 }, ...overloadAt(24_000) },
       pauseAt: { at: 30_000 },
       speed: 5,

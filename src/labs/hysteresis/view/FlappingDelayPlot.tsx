@@ -43,6 +43,7 @@ export function FlappingDelayPlot({ values }: { readonly values: SwitchingParams
     const bare = { level: 0, band: 0, inARow: 1, hold: 0, averaged: 1, keeps, noise, threshold }
     return kinds.map(([name, all]) => ({
       name,
+      object: name.replace(' ', '-'),
       points: all.map((some) => measured(userSwitchRules({ ...bare, ...some }), bare, errors)),
     }))
   }, [errors, keeps, noise, threshold])

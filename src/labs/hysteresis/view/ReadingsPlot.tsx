@@ -128,15 +128,17 @@ function Readings({ height, planes, switches, values, width }: ReadingsProps) {
     <>
       <Thresholds values={values} y={y} right={right} />
       {comparesSwitches && <path className="switch-trace" d={`M${LEFT} ${y(values.threshold)}H${right}`} />}
-      <text x={LEFT - 6} y={y(hasLevelGrip ? values.level : values.threshold)} textAnchor="end">
+      <text x={LEFT - 6} y={y(values.level)} textAnchor="end">
         <tspan className="scene-name">Utilization</tspan>
-        {hasLevelGrip && (
-          <tspan x={LEFT - 6} dy={13}>
-            actual {formatPercent(values.level)}
-          </tspan>
-        )}
+        <tspan x={LEFT - 6} dy={13}>
+          actual {formatPercent(values.level)}
+        </tspan>
       </text>
-      {hasLevelGrip && <path className="switch-mean" d={traceLevel(reads, values, x, y)} data-object="level" />}
+      <path
+        className={hasLevelGrip ? 'switch-mean' : 'switch-level'}
+        d={traceLevel(reads, values, x, y)}
+        data-object="level"
+      />
       <path
         className="switch-change"
         d={reads

@@ -206,6 +206,8 @@ export const lesson: Lesson<P> = {
         'below the refill rate of {refill}. To forbid bursts, someone has cut the [capacity](tokens) to {capacity}.',
       scenario: randomCalls({ background: 1.5, capacity: 1 }),
       speed: 5,
+      // The first few seconds have more calls than the average.
+      still: { at: 10_000 },
       pauseAt: { at: 30_000 },
       baseline: { title: 'with a capacity of 10', set: { capacity: 10 } },
       screen: {
@@ -236,6 +238,8 @@ export const lesson: Lesson<P> = {
       scenario: { preset: 'boundary', set: { background: 0 } },
       from: 4700,
       speed: 0.5,
+      // Ordinary traffic shows the resets, and does not give the answer away.
+      still: [{ at: 5900, set: { pattern: 'none', background: 1.5 } }, { at: 4700 }],
       pauseAt: { at: 6200 },
       baseline: { title: 'with a sliding log', set: { focus: 'slidingLog' } },
       screen: { picture: 'side', pictureHeight: 300, metrics: [peak] },

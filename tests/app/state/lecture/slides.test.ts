@@ -4,6 +4,7 @@ import { fillSettings, listSlides } from '../../../../src/app/state/lecture/slid
 import { listStepFigures } from '../../../../src/app/state/lecture/step-figures.ts'
 import { buildSlideScenario, findSlideMove } from '../../../../src/app/state/lecture/step-player.ts'
 import { splitThoughts } from '../../../../src/app/state/lecture/thoughts.ts'
+import { runDemonstration } from '../../../../src/course/check/demonstration.ts'
 import { loadLab } from '../../../../src/labs/catalog.ts'
 import { labsWithLesson, loadLesson } from '../../../lessons/load.ts'
 
@@ -38,7 +39,10 @@ test.each(labsWithLesson)('the slides of %s have every word of its steps’ text
   for (const step of lesson.steps) {
     const slides = await listStepSlides(id, step.key)
     const join = (role: string) => slides.flatMap((slide) => (slide.role === role ? slide.text : [])).join(' ')
-    expect([join('setup'), join('result')]).toEqual([fillSettings(lab, step, step.text), step.result])
+    expect([join('setup'), join('result')]).toEqual([
+      fillSettings(lab, step, step.text),
+      [step.result, step.addition ?? []].flat().join(' '),
+    ])
   }
 })
 
@@ -136,4 +140,28 @@ test('a sequence has a section for each bookmark, and hands over once', async ()
   const slides = listSlides([run, incident, await loadTopic('gossip')])
   const kinds = new Set(slides.map(({ kind, section }) => `${section} ${kind}`))
   expect([...kinds]).toEqual(['0 run', '1 beat', '2 step', '3 handover'])
+})
+
+/** Measures a step's run at the still of one of its slides. */
+async function readStill(id: string, key: string, index: number) {
+  const slide = (await listStepSlides(id, key)).at(index)!
+  const { lab, step, still } = slide
+  const scenario = { ...step.scenario, set: { ...step.scenario.set, ...still!.set } }
+  return { ...runDemonstration(lab, { scenario, pauseAt: { at: still!.at } })!.here, at: still!.at, slide }
+}
+
+test('the clients that are said to be below the refill rate have been so far', async () => {
+  const { at, params, probes } = await readStill('rate-limiting', 'cost', 0)
+  expect(probes['calls']! / (at / 1000)).toBeCloseTo(Number(params['background']), 0)
+})
+
+test('the slide that describes a window’s reset comes after one, and has none of the question’s bursts', async () => {
+  const { at, params } = await readStill('rate-limiting', 'boundary', 0)
+  expect([at > Number(params['window']), params['pattern']]).toEqual([true, 'none'])
+})
+
+test('the slide that describes a restart shows the pod while it starts', async () => {
+  const { at, counts, lastTimes, params, slide } = await readStill('health-checks', 'liveness', -1)
+  expect([slide.figure, counts['container.starts']]).toEqual(['picture', 1])
+  expect(at - lastTimes['container.starts']!).toBeLessThan(Number(params['startTime']))
 })
