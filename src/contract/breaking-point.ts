@@ -8,27 +8,25 @@ export type Quantity<Key extends string = string> =
   | { readonly kind: 'argument'; readonly act: string; readonly key: string }
   | { readonly kind: 'length'; readonly act: string }
 
-/** One run that tests one value. Only the quantity, `until` and the conditions may depend on that value. */
-export type Trial<V extends ParamValues = ParamValues> = {
+/**
+ * One run that tests one value. Its `set` and the time at which its fault begins must not depend on that value. It has
+ * a `failure`, a `success` or both, and ends at the first that happens. With only one, the other is its absence.
+ */
+export interface Trial<V extends ParamValues = ParamValues> {
   /** Settings that the test needs, besides the quantity. */
   readonly set?: Partial<V>
   readonly acts?: readonly PlannedAct[]
   /** Derive it from the settings' timers, so that a window of 15 minutes gets as fair a trial as one of 5 seconds. */
   readonly until: Millis
-  /** Replaces `{period}` in the text of a failure that is only true of some time, such as one by chance. */
-  readonly period?: Millis
-} & (
-  | {
-      /** The value breaks if this happens by `until`, and otherwise holds. */
-      readonly failure: Condition
-      /** A lesser harm. If only this happens, the value neither holds nor breaks. */
-      readonly harm?: Condition
-    }
-  | {
-      /** The value holds if this happens by `until`, and otherwise breaks. */
-      readonly success: Condition
-    }
-)
+  /** The failure as it reads after "From 30 s,". One by chance names its period: "the breaker opens within 10 min". */
+  readonly failureText: string
+  /** The value breaks if any of these happens. */
+  readonly failure?: readonly Condition[]
+  /** The value holds if this happens. */
+  readonly success?: Condition
+  /** A lesser harm. If only this happens, the value neither holds nor breaks. */
+  readonly harm?: Condition
+}
 
 /** One quantity of the load or of a fault, and the failure that too much or too little of it causes. */
 export interface BreakingPoint<V extends ParamValues = ParamValues> {
@@ -37,8 +35,8 @@ export interface BreakingPoint<V extends ParamValues = ParamValues> {
   readonly question: string
   /** The quantity as it reads before "up to 20 s holds" or "down to 2/s holds": "A start of". */
   readonly subject: string
-  /** The failure as it reads after "From 30 s,": "pods restart forever". */
-  readonly failure: string
+  /** What a quantity without a unit counts: "items". */
+  readonly noun?: string
   readonly quantity: Quantity<keyof V & string>
   /** Set if the same value fails in some runs and not in others. The search then takes coarser steps and more trials. */
   readonly isByChance?: true

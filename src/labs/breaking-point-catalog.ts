@@ -2,7 +2,16 @@ import type { LabBreakingPoints } from '../contract/breaking-point.ts'
 
 const loaders: Readonly<Record<string, () => Promise<{ readonly breakingPoints: LabBreakingPoints }>>> = {
   'circuit-breaker': () => import('./circuit-breaker/breaking-points.ts'),
+  'rate-limiting': () => import('./rate-limiting/breaking-points.ts'),
+  'distributed-lock': () => import('./distributed-lock/breaking-points.ts'),
+  'backpressure': () => import('./backpressure/breaking-points.ts'),
+  'autoscaling': () => import('./autoscaling/breaking-points.ts'),
+  'gossip': () => import('./gossip/breaking-points.ts'),
   'health-checks': () => import('./health-checks/breaking-points.ts'),
+  'cascading-timeouts': () => import('./cascading-timeouts/breaking-points.ts'),
+  'split-brain': () => import('./split-brain/breaking-points.ts'),
+  'api-gateway': () => import('./api-gateway/breaking-points.ts'),
+  'deployment-controller': () => import('./deployment-controller/breaking-points.ts'),
 }
 
 /** The names of the labs that declare breaking points, in the catalog's order. */

@@ -1,9 +1,8 @@
 // The one search for every lab's breaking points.
-import { formatDuration, type Millis } from '../../base/units.ts'
+import type { Millis } from '../../base/units.ts'
 import type { BreakingPoint, LabBreakingPoints } from '../../contract/breaking-point.ts'
 import { needsOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
-import { fillTemplate } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import {
@@ -97,10 +96,7 @@ function listValues({ lab, params, point }: Subject): readonly number[] {
   )
 }
 
-/** "the breaker opens within {period}" becomes "the breaker opens within 10 min". */
-function describeFailure({ params, point }: Subject, value: number): string {
-  return fillTemplate(point.failure, { period: formatDuration(point.trial(params, value, 0).period ?? NaN) })
-}
+const describeFailure = ({ params, point }: Subject, value: number): string => point.trial(params, value, 0).failureText
 
 function* searchPoint(subject: Subject, maxSteps: number): Work<BreakingPointResult> {
   const { lab, params, point } = subject
@@ -112,6 +108,7 @@ function* searchPoint(subject: Subject, maxSteps: number): Work<BreakingPointRes
     failure: describeFailure(subject, harshest),
     quantity: point.quantity,
     unit: unitOf(lab, point.quantity),
+    noun: point.noun,
     range: [mildest, harshest],
     holds: null,
     breaks: null,

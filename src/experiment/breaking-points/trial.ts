@@ -3,14 +3,17 @@ import type { Millis } from '../../base/units.ts'
 import type { BreakingPoint, Trial } from '../../contract/breaking-point.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
+import type { Condition } from '../../contract/preset.ts'
 import { type Scenario, sortActs } from '../../scenario/scenario.ts'
-import { conditionChecker, startRun } from '../condition.ts'
+import { type AnyRun, conditionChecker, startRun } from '../condition.ts'
 import type { Outcome, Work } from './boundary.ts'
 
 /** Its multiples spread evenly between 0 and 1, however many are taken. */
 const GOLDEN_RATIO = 0.618033988749895
 /** A trial yields after this many steps, which take a few milliseconds. */
 const STEPS_PER_SLICE = 20_000
+/** A trial's conditions are checked at every sample, but in a long trial only this often. */
+const MAX_CHECKS = 3000
 
 /** A trial with the scenario that plays it. */
 export type PlannedTrial = Trial & { readonly scenario: Scenario }
@@ -56,24 +59,37 @@ export function planTrial(
   return { ...trial, scenario }
 }
 
-/** Plays a trial sample by sample until it is decided. Throws if it exceeds the allowance or a limit of the simulation. */
+/** Advances a run by one step. Throws if it exceeds the allowance or a limit of the simulation. */
+function advance(run: AnyRun, time: Millis, allowance: Allowance): void {
+  const before = run.number
+  run.advance({ time, event: Infinity }, { events: allowance.steps })
+  allowance.steps -= run.number - before + 1
+  if (run.halted) throw new UnfinishedTrialError('A trial stopped before its end, so this limit is unknown.')
+  if (run.excess !== undefined || allowance.steps <= 0)
+    throw new UnfinishedTrialError('The trials take too long with these settings, so this limit is unknown.')
+}
+
+/** Returns the outcome of a trial that reached its end without meeting a condition. */
+function judgeAbsence({ failure, success }: Trial): Outcome {
+  if (failure && success) throw new UnfinishedTrialError('A trial neither held nor broke, so this limit is unknown.')
+  return success ? 'broke' : 'held'
+}
+
+/** Plays a trial until it is decided. Throws `UnfinishedTrialError` if it cannot be. */
 export function* playTrial(lab: AnyLab, trial: PlannedTrial, allowance: Allowance): Work<PlayedTrial> {
   const run = startRun(lab, trial.scenario)
-  const isDecided = conditionChecker(lab, run, 'success' in trial ? trial.success : trial.failure)
-  const isHarmed = 'harm' in trial ? conditionChecker(lab, run, trial.harm) : undefined
+  const watch = (condition?: Condition) => (condition ? conditionChecker(lab, run, condition) : () => false)
+  const [hasSucceeded, isHarmed] = [watch(trial.success), watch(trial.harm)]
+  const failures = (trial.failure ?? []).map(watch)
+  const step = lab.sampleInterval * Math.ceil(trial.until / lab.sampleInterval / MAX_CHECKS)
   let harmedAt: Millis | undefined
   while (run.now < trial.until) {
-    const [events, slice] = [run.number, Math.floor(allowance.steps / STEPS_PER_SLICE)]
-    const time = Math.min(run.now + lab.sampleInterval, trial.until)
-    run.advance({ time, event: Infinity }, { events: allowance.steps })
-    allowance.steps -= run.number - events + 1
-    if (run.halted) throw new UnfinishedTrialError('A trial stopped before its end, so this limit is unknown.')
-    if (run.excess !== undefined || allowance.steps <= 0)
-      throw new UnfinishedTrialError('The trials take too long with these settings, so this limit is unknown.')
-    if (isDecided()) return { outcome: 'success' in trial ? 'held' : 'broke', time: run.now }
-    if (harmedAt === undefined && isHarmed?.()) harmedAt = run.now
+    const slice = Math.floor(allowance.steps / STEPS_PER_SLICE)
+    advance(run, Math.min(run.now + step, trial.until), allowance)
+    if (failures.some((hasFailed) => hasFailed())) return { outcome: 'broke', time: run.now }
+    if (hasSucceeded()) return { outcome: 'held', time: run.now }
+    if (harmedAt === undefined && isHarmed()) harmedAt = run.now
     if (Math.floor(allowance.steps / STEPS_PER_SLICE) < slice) yield
   }
-  if (harmedAt !== undefined) return { outcome: 'unclear', time: harmedAt }
-  return { outcome: 'success' in trial ? 'broke' : 'held', time: run.now }
+  return harmedAt === undefined ? { outcome: judgeAbsence(trial), time: run.now } : { outcome: 'unclear', time: harmedAt }
 }

@@ -1,4 +1,4 @@
-import type { Millis } from '../../base/units.ts'
+import { formatDuration, type Millis } from '../../base/units.ts'
 import { atPhase, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
 import { breakerConfigOf } from './model/config.ts'
 import type { BreakerParams } from './params/index.ts'
@@ -31,21 +31,19 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       key: 'lowTraffic',
       question: 'How low may the traffic be?',
       subject: 'Traffic',
-      failure: 'the breaker does not open in an outage of {period}',
       quantity: { kind: 'setting', key: 'arrivalRate' },
       settings: tripSettings,
       range: (values) => [Math.max(20, (4000 * values.minimumCalls) / (windowTimeOf(values) || MINUTE)), 0.001],
       trial(values, _, phase) {
         const at = atPhase(Math.min(windowTimeOf(values), MINUTE) + 2000, 10_000, phase)
         const period = periodOf(values, 5 * MINUTE)
-        return { acts: [{ at, do: 'kill' }], until: at + period, period, success: { probe: 'opens', atLeast: 1 } }
+        return { acts: [{ at, do: 'kill' }], until: at + period, success: { probe: 'opens', atLeast: 1 }, failureText: `the breaker does not open in an outage of ${formatDuration(period)}` }
       },
     },
     {
       key: 'scatteredErrors',
       question: 'How many scattered errors may there be?',
       subject: 'An error rate of',
-      failure: 'the breaker opens on a working backend within {period}',
       quantity: { kind: 'setting', key: 'connectionErrors' },
       isByChance: true,
       settings: tripSettings,
@@ -53,7 +51,7 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       range: () => [0.0001, 1],
       trial(values) {
         const period = periodOf(values, 10 * MINUTE)
-        return { until: period, period, failure: { probe: 'opens', atLeast: 1 } }
+        return { until: period, failure: [{ probe: 'opens', atLeast: 1 }], failureText: `the breaker opens on a working backend within ${formatDuration(period)}` }
       },
     },
   ],

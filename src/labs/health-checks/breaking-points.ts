@@ -50,7 +50,6 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       key: 'slowStart',
       question: 'How slow may a start be?',
       subject: 'A start of',
-      failure: 'the pod restarts forever',
       quantity: { kind: 'setting', key: 'startTime' },
       settings: ['liveDelay', 'livePeriod', 'liveFall', 'startupDelay', 'startupPeriod', 'startupFall'],
       circumstances: ['starting'],
@@ -67,7 +66,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
           acts: [{ at, do: 'kill', with: { replica: 0 } }],
           until: at + KILLS_OF_A_LOOP * (life + backoff),
           harm: { probe: 'falseRestarts', atLeast: 1 },
-          failure: { probe: 'falseRestarts', atLeast: KILLS_OF_A_LOOP },
+          failure: [{ probe: 'falseRestarts', atLeast: KILLS_OF_A_LOOP }], failureText: 'the pod restarts forever',
         }
       },
     },
@@ -75,7 +74,6 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       key: 'outageEmptiesRotation',
       question: 'How long may the database be down before no pod gets traffic?',
       subject: 'An outage of',
-      failure: 'every pod leaves the rotation',
       quantity: { kind: 'length', act: 'dbDown' },
       settings: ['readyPeriod', 'readyFall', 'lbInterval', 'lbFall', 'dbInterval', 'checkFall'],
       circumstances: ['readyReads'],
@@ -86,7 +84,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
           acts: faultLasting(length, at, 'dbDown', 'heal'),
           until: at + length + timeToRemove(values),
           harm: { probe: 'removals', atLeast: 1 },
-          failure: { probe: 'available', atMost: 0 },
+          failure: [{ probe: 'available', atMost: 0 }], failureText: 'every pod leaves the rotation',
         }
       },
     },
@@ -94,7 +92,6 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       key: 'outageRestarts',
       question: 'How long may the database be down before pods restart?',
       subject: 'An outage of',
-      failure: 'the liveness probe restarts healthy pods',
       quantity: { kind: 'length', act: 'dbDown' },
       settings: ['livePeriod', 'liveFall'],
       circumstances: ['liveReads'],
@@ -105,7 +102,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
         return {
           acts: faultLasting(length, at, 'dbDown', 'heal'),
           until: at + length + timeToFailCheck(values) + timeToFailLiveness(values),
-          failure: { probe: 'falseRestarts', atLeast: 1 },
+          failure: [{ probe: 'falseRestarts', atLeast: 1 }], failureText: 'the liveness probe restarts healthy pods',
         }
       },
     },

@@ -27,6 +27,7 @@ export interface BreakingPointResult {
   readonly failure: string
   readonly quantity: Quantity
   readonly unit: Unit
+  readonly noun?: string | undefined
   /**
    * `searched`: the values below are known. `inapplicable`: the question does not suit the settings. `unfinished`: a
    * trial could not be played to its end. The last two have a `reason`, and no values.

@@ -1,5 +1,5 @@
 // The sentences of a breaking point, which the page and the CLI share.
-import { capitalize, formatSetting, pluralize } from '../../base/units.ts'
+import { capitalize, formatCount, formatSetting, pluralize } from '../../base/units.ts'
 import { formatList } from '../../base/word-list.ts'
 import { formatParamValue } from '../../contract/display/text.ts'
 import { inSentence } from '../../contract/display/tuning-text.ts'
@@ -24,7 +24,8 @@ export interface BreakingPointText {
   readonly dependsOn: string
 }
 
-const formatValue = ({ unit }: BreakingPointResult, value: number): string => formatSetting(value, unit)
+const formatValue = ({ noun, unit }: BreakingPointResult, value: number): string =>
+  noun === undefined ? formatSetting(value, unit) : formatCount(value, noun)
 
 /** "up to 20 s", or "down to 2/s" where less is worse. */
 const formatReach = (result: BreakingPointResult, value: number): string =>

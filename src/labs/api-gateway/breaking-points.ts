@@ -1,0 +1,73 @@
+import { formatDuration, type Millis } from '../../base/units.ts'
+import { type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import type { GatewayParams } from './params/index.ts'
+
+const MINUTE = 60_000
+
+const settings = ['errorsInRow', 'openWait', 'maxFails', 'failTimeout', 'mostEjected', 'backends'] as const
+
+/** How long a trial watches the backends: several of NGINX's periods for counting failures, in whole minutes. */
+const periodOf = ({ failTimeout, guard }: GatewayParams): Millis =>
+  MINUTE * Math.max(2, guard === 'nginx' ? Math.ceil((3 * failTimeout) / MINUTE) : 0)
+
+const whyNot = ({ guard }: GatewayParams): string | undefined =>
+  guard === 'none' ? 'There is no passive health check, so a backend stays in rotation whatever it returns.' : undefined
+
+/** The requests per second that neither the backends nor a rate limit reject. A limit of 0 is off. */
+const capacityOf = (values: GatewayParams): number =>
+  Math.min(
+    (1000 * values.backends * values.workers) / values.serviceTime,
+    values.globalRate || Infinity,
+    (values.userRate || Infinity) * values.users,
+    (values.addressRate || Infinity) * (values.users / values.officeUsers),
+  )
+
+export const breakingPoints: LabBreakingPoints<GatewayParams> = {
+  calm: {
+    ...Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`backend${index + 1}`, 'healthy'])),
+    flaky: 0,
+    noisyRate: 0,
+    forgedRate: 0,
+    accountsRate: 0,
+    poisonEvery: 0,
+    loadShape: 'steady',
+  },
+  assume: (values) => ({
+    serviceTime: Math.min(200, roundDown(Math.min(values.timeout || Infinity, values.tryTimeout || Infinity) / 4)),
+    arrivalRate: Math.min(8, roundDown(capacityOf(values) / 2)),
+  }),
+  points: [
+    {
+      key: 'scatteredErrors',
+      question: 'How many scattered errors may there be before no backend is left?',
+      subject: 'An error rate of',
+      quantity: { kind: 'setting', key: 'flaky' },
+      isByChance: true,
+      settings,
+      circumstances: ['arrivalRate'],
+      whyNot,
+      range: () => [0.001, 1],
+      trial: (values) => ({
+        until: periodOf(values),
+        failure: [{ probe: 'usable', atMost: 0 }],
+        failureText: `every backend is out of rotation at once within ${formatDuration(periodOf(values))}`,
+      }),
+    },
+    {
+      key: 'rareErrors',
+      question: 'How rare may errors be and still eject a backend?',
+      subject: 'An error rate',
+      quantity: { kind: 'setting', key: 'flaky' },
+      isByChance: true,
+      settings,
+      circumstances: ['arrivalRate'],
+      whyNot,
+      range: () => [1, 0.0001],
+      trial: (values) => ({
+        until: periodOf(values),
+        success: { probe: 'usable', atMost: values.backends - 1 },
+        failureText: `every backend stays in rotation for ${formatDuration(periodOf(values))}`,
+      }),
+    },
+  ],
+}

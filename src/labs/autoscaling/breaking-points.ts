@@ -1,0 +1,77 @@
+import type { Millis } from '../../base/units.ts'
+import { atPhase, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import type { ScalingParams } from './params/index.ts'
+
+const MINUTE = 60_000
+
+const requestsFail = {
+  failure: [
+    { probe: 'refused', atLeast: 1 },
+    { probe: 'gaveUp', atLeast: 1 },
+  ],
+  failureText: 'requests fail',
+} as const
+
+/** The CPU utilization above which the policy adds instances. */
+function scaleUpLevelOf(values: ScalingParams): number {
+  const levels: Partial<Record<ScalingParams['policy'], number>> = {
+    hpa: values.hpaCpuBy === 'value' ? values.hpaCpuValue / values.podCpu : values.hpaCpu,
+    tracking: values.target,
+    steps: values.highAlarm,
+    matrix: values.heavyCpu,
+  }
+  return Math.min(0.9, levels[values.policy] ?? values.upper)
+}
+
+/** The longest time from a rise in load until new instances serve requests. */
+function timeToScale(values: ScalingParams): Millis {
+  const periods = values.policy === 'tracking' ? values.periodsHigh : values.alarmPeriods
+  const window = values.policy === 'hpa' ? values.hpaUpWindow : 0
+  const measuring = values.metricLag + values.metricPeriod + (values.smoothing === 'last' ? 0 : values.metricWindow)
+  return measuring + periods * values.evaluatePeriod + window + values.startUp + values.warmUp
+}
+
+const fleetCapacity = ({ capacity, heavier }: ScalingParams, instances: number): number =>
+  (capacity * instances) / heavier
+
+export const breakingPoints: LabBreakingPoints<ScalingParams> = {
+  calm: { loadShape: 'steady', crashRate: 0, metricFault: 'fresh', heavier: 1 },
+  // The smallest fleet runs just below the level at which it would grow.
+  assume: (values) => ({
+    startInstances: Math.max(1, values.minInstances),
+    startUp: values.startUp,
+    capacity: values.capacity,
+    rate: roundDown(0.9 * scaleUpLevelOf(values) * fleetCapacity(values, Math.max(1, values.minInstances))),
+  }),
+  points: [
+    {
+      key: 'surge',
+      question: 'How steep may a sudden surge be?',
+      subject: 'A surge of',
+      quantity: { kind: 'argument', act: 'surge', key: 'factor' },
+      settings: ['minInstances', 'maxInstances', 'evaluatePeriod', 'periodsHigh', 'addStep', 'hpaUpWindow'],
+      circumstances: ['rate', 'startUp', 'capacity'],
+      range: () => [1.2, 100],
+      trial(values, factor, phase) {
+        // The fleet first settles at the usual load, unless that takes longer than a trial can wait.
+        const at = atPhase(Math.min(2 * MINUTE, timeToScale(values)), values.evaluatePeriod, phase)
+        const lasts = Math.max(3 * MINUTE, 3 * timeToScale(values))
+        return { ...requestsFail, acts: [{ at, do: 'surge', with: { factor, lasts } }], until: at + lasts }
+      },
+    },
+    {
+      key: 'lastingLoad',
+      question: 'How high may a lasting load be?',
+      subject: 'With a fleet that has had time to grow, a load of',
+      quantity: { kind: 'setting', key: 'rate' },
+      settings: ['maxInstances'],
+      circumstances: ['capacity'],
+      range: (values) => [fleetCapacity(values, values.maxInstances) / 10, fleetCapacity(values, values.maxInstances) * 3],
+      trial: (values) => ({
+        ...requestsFail,
+        set: { startInstances: values.maxInstances },
+        until: Math.max(10 * MINUTE, 3 * timeToScale(values)),
+      }),
+    },
+  ],
+}

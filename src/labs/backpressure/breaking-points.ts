@@ -1,0 +1,84 @@
+import type { Millis } from '../../base/units.ts'
+import { atPhase, faultLasting, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import type { Condition } from '../../contract/preset.ts'
+import { serviceRateOf } from './model/config.ts'
+import type { PressureParams } from './params/index.ts'
+
+const LEAD: Millis = 1000
+
+const settings = ['capacity', 'high', 'prefetch', 'bufferSize', 'target', 'interval'] as const
+const loss = { probe: 'lost', atLeast: 1 } as const
+
+/** Lists the events that hold a producer back. It is empty if nothing does. */
+function listHolds({ obeys, overflow, pausesAt, reaction, system, bounded }: PressureParams): readonly Condition[] {
+  if (system !== 'queue') return obeys ? [{ part: system === 'outbound' ? 'outbound.slowsDown' : 'inbound.window' }] : []
+  const blocked = bounded && overflow === 'block' ? [{ part: 'flow.waitsOutside' }] : []
+  if (reaction === 'ignore') return blocked
+  if (reaction === 'credit') return [...blocked, { part: 'credit.runsOut' }]
+  const isEarly = reaction !== 'pause' || pausesAt === 'yellow'
+  return [...blocked, { part: 'flow.tellsRed' }, ...(isEarly ? [{ part: 'flow.tellsYellow' }] : [])]
+}
+
+const canLose = ({ bounded, overflow, system }: PressureParams): boolean =>
+  system !== 'queue' || overflow === 'codel' || (bounded && overflow !== 'block')
+
+const whyNot = (values: PressureParams): string | undefined =>
+  canLose(values) || listHolds(values).length > 0
+    ? undefined
+    : 'Nothing bounds the queue or holds the producers, so it grows until memory runs out, which the lab omits.'
+
+const toHold = (values: PressureParams) => ({
+  failure: [...listHolds(values), loss],
+  failureText: 'the producers are held back',
+})
+const toLose = { failure: [loss], failureText: 'items are lost' }
+
+/** The items that can wait anywhere. */
+const roomOf = ({ bufferSize, capacity, system }: PressureParams): number =>
+  system === 'queue' ? capacity : 3 * bufferSize
+
+export const breakingPoints: LabBreakingPoints<PressureParams> = {
+  calm: { consumerState: 'up', slowdown: 1, disobedient: 0, signalLoss: 0, loadShape: 'steady' },
+  // A small buffer overflows by chance unless the consumers are mostly idle.
+  assume: (values) => ({ offered: roundDown(serviceRateOf(values) * Math.min(0.5, roomOf(values) / 40)) }),
+  points: [
+    {
+      key: 'stoppedConsumer',
+      question: 'How long may the consumers stop?',
+      subject: 'A stop of',
+      quantity: { kind: 'length', act: 'stop' },
+      isByChance: true,
+      settings,
+      circumstances: ['offered'],
+      whyNot: (values) => (values.offered > 0 ? whyNot(values) : 'The producers send nothing.'),
+      range: (values) => [10, Math.max(60_000, (5000 * roomOf(values)) / values.offered)],
+      trial(values, length, phase) {
+        const at = atPhase(LEAD, LEAD, phase)
+        return {
+          ...(listHolds(values).length > 0 ? toHold(values) : toLose),
+          acts: faultLasting(length, at, 'stop', 'heal'),
+          until: at + length + LEAD + 2 * values.interval,
+        }
+      },
+    },
+    {
+      key: 'burst',
+      question: 'How large may a burst be?',
+      subject: 'A burst of',
+      noun: 'items',
+      quantity: { kind: 'argument', act: 'burst', key: 'items' },
+      settings,
+      circumstances: ['offered'],
+      whyNot,
+      range: (values) => [1, Math.max(1000, 5 * roomOf(values))],
+      trial(values, items, phase) {
+        const at = atPhase(LEAD, LEAD, phase)
+        return {
+          ...(canLose(values) ? toLose : toHold(values)),
+          acts: [{ at, do: 'burst', with: { items } }],
+          until: at + 3 * LEAD + 2 * values.interval,
+        }
+      },
+    },
+  ],
+}

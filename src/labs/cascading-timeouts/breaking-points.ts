@@ -1,0 +1,65 @@
+import { formatDuration, type Millis } from '../../base/units.ts'
+import { atPhase, faultLasting, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import { serviceCapacity, shortestTimeout } from './charts.ts'
+import type { ChainParams } from './params/index.ts'
+
+const SECOND = 1000
+const MINUTE = 60_000
+
+const settings = ['retryAttempts', 'callTimeout', 'queueRoom', 'workers', 'cancels', 'passesDeadline'] as const
+
+/** The longest time for which a call or a user waits, in whole seconds. */
+const longestWaitOf = ({ callTimeout, patience }: ChainParams): Millis =>
+  SECOND * Math.ceil(Math.max(callTimeout, patience) / SECOND)
+
+/** Stops C, and then gives the system several of its longest waits to recover. */
+function recoverFrom(length: Millis, values: ChainParams, phase: number) {
+  const at = atPhase(2 * SECOND, SECOND, phase)
+  const period = MINUTE * Math.ceil((5 * longestWaitOf(values)) / MINUTE)
+  return {
+    acts: faultLasting(length, at, 'stop', 'start'),
+    until: at + length + period,
+    success: { probe: 'recovery', atMost: period },
+    period: formatDuration(period),
+  }
+}
+
+export const breakingPoints: LabBreakingPoints<ChainParams> = {
+  calm: { service: 'running', slowShare: 0, errorShare: 0, connectionErrors: 0, loss: 0, loadShape: 'steady' },
+  assume: (values) => ({
+    patience: Math.max(5 * SECOND, values.callTimeout),
+    serviceTime: Math.min(500, roundDown(shortestTimeout(values) / 4)),
+    arrivalRate: roundDown(Math.min(50, serviceCapacity(values) / 2)),
+  }),
+  points: [
+    {
+      key: 'outage',
+      question: 'How long may the backend be down?',
+      subject: 'An outage of',
+      quantity: { kind: 'length', act: 'stop' },
+      settings,
+      circumstances: ['arrivalRate', 'serviceTime'],
+      whyNot: ({ arrivalRate }) => (arrivalRate > 0 ? undefined : 'There are no requests to recover.'),
+      range: (values) => [SECOND / 2, Math.max(5 * MINUTE, 10 * longestWaitOf(values))],
+      trial(values, length, phase) {
+        const { period, ...trial } = recoverFrom(length, values, phase)
+        return { ...trial, failureText: `requests still fail ${period} after the backend is back` }
+      },
+    },
+    {
+      key: 'load',
+      question: 'At how high a load does the system still recover?',
+      subject: 'Within the backend’s capacity, a load of',
+      quantity: { kind: 'setting', key: 'arrivalRate' },
+      settings,
+      circumstances: ['serviceTime'],
+      // Beyond the capacity, a few successes in a row would pass for a recovery.
+      range: (values) => [serviceCapacity(values) / 10, serviceCapacity(values)],
+      trial(values, _, phase) {
+        const length = 2 * longestWaitOf(values)
+        const { period, ...trial } = recoverFrom(length, values, phase)
+        return { ...trial, failureText: `requests still fail ${period} after an outage of ${formatDuration(length)}` }
+      },
+    },
+  ],
+}

@@ -1,0 +1,101 @@
+import type { Millis } from '../../base/units.ts'
+import { atPhase, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import type { ReleaseParams } from './params/index.ts'
+
+const SECOND = 1000
+const MINUTE = 60_000
+/** Flagger's smallest step of 1% gives a release this many. */
+const MAX_STEPS = 100
+
+const promotion = { probe: 'promoted', atLeast: 1 } as const
+
+/** Releases version 2 once. The trial ends with the release, so `until` only needs to be beyond that. */
+function release(values: ReleaseParams, phase: number) {
+  const at = atPhase(5 * SECOND, 10 * SECOND, phase)
+  const replacing = 2 * values.startUp + values.minReady + values.preStop + values.grace
+  const step = replacing + values.pause + values.interval + values.initialDelay + values.preview
+  const steps = values.strategy === 'flagger' ? Math.min(MAX_STEPS, 2 / (values.stepWeight || 0.1)) : 15
+  return { acts: [{ at, do: 'release' }], until: Math.ceil(at + steps * step + values.replicas * replacing) }
+}
+
+/** A sound release, which holds once its last old pod has had time to stop. */
+function soundRelease(values: ReleaseParams, phase: number) {
+  const stopping: Millis = values.scaleDownDelay + values.preStop + values.endpointLag + 5 * SECOND
+  const { acts, until } = release(values, phase)
+  return {
+    acts,
+    until: until + stopping,
+    success: { ...promotion, for: stopping },
+    failure: [{ probe: 'refused', atLeast: 1 }],
+    failureText: 'a sound release fails requests',
+  }
+}
+
+export const breakingPoints: LabBreakingPoints<ReleaseParams> = {
+  calm: {
+    newErrors: 0,
+    leakAfter: 0,
+    neverReady: false,
+    slowdown: 1,
+    crashAfter: 0,
+    surprise: false,
+    releaseGap: 0,
+    loadShape: 'steady',
+  },
+  assume: (values) => ({
+    capacity: values.capacity,
+    arrivalRate: Math.min(30, roundDown(0.3 * values.replicas * values.capacity)),
+    startUp: Math.min(5 * SECOND, roundDown(values.deadline / 4)),
+  }),
+  points: [
+    {
+      key: 'endpointLag',
+      question: 'How long may traffic keep going to a stopping pod?',
+      subject: 'An endpoint lag of',
+      quantity: { kind: 'setting', key: 'endpointLag' },
+      settings: ['preStop', 'grace', 'scaleDownDelay'],
+      range: (values) => [SECOND / 10, Math.max(2 * MINUTE, 2 * values.preStop)],
+      trial: (values, _, phase) => ({ ...soundRelease(values, phase), failure: [{ probe: 'badGateway', atLeast: 1 }] }),
+    },
+    {
+      key: 'load',
+      question: 'How high may the load be during a release?',
+      subject: 'A load of',
+      quantity: { kind: 'setting', key: 'arrivalRate' },
+      settings: ['strategy', 'unavailable', 'replicas'],
+      circumstances: ['capacity'],
+      range: ({ capacity, replicas }) => [capacity / 10, 2 * capacity * replicas],
+      trial: (values, _, phase) => ({ ...soundRelease(values, phase), set: { endpointLag: 0, autoscaler: false } }),
+    },
+    {
+      key: 'slowStart',
+      question: 'How slow may a new pod’s start be?',
+      subject: 'A start of',
+      quantity: { kind: 'setting', key: 'startUp' },
+      settings: ['deadline'],
+      range: ({ deadline }) => [deadline / 10, 3 * deadline],
+      trial: (values, _, phase) => ({
+        ...release(values, phase),
+        success: promotion,
+        failure: [{ part: 'machine.stalls' }, { part: 'machine.timesOut' }],
+        failureText: 'the release misses its progress deadline',
+      }),
+    },
+    {
+      key: 'rareErrors',
+      question: 'How rare may a bad version’s errors be?',
+      subject: 'An error rate',
+      quantity: { kind: 'setting', key: 'newErrors' },
+      isByChance: true,
+      settings: ['limit', 'failureLimit', 'window', 'minSamples', 'analysis'],
+      circumstances: ['arrivalRate'],
+      range: () => [1, 0.0001],
+      trial: (values, _, phase) => ({
+        ...release(values, phase),
+        success: { probe: 'rolledBack', atLeast: 1 },
+        failure: [promotion],
+        failureText: 'the bad version is promoted',
+      }),
+    },
+  ],
+}

@@ -1,0 +1,95 @@
+import type { Millis } from '../../base/units.ts'
+import { atPhase, faultLasting, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import type { LockParams } from './params/index.ts'
+
+const LEAD: Millis = 1000
+
+const isElection = ({ service }: LockParams): boolean => service === 'election'
+const leaseOf = (values: LockParams): Millis => (isElection(values) ? values.leaseDuration : values.ttl)
+const renewalOf = (values: LockParams): Millis => (isElection(values) ? values.retryPeriod : values.heartbeat)
+
+const settings = ['ttl', 'heartbeat', 'leaseDuration', 'renewDeadline', 'retryPeriod'] as const
+const expiresInUse = { probe: 'falseExpiryShare', atLeast: Number.MIN_VALUE } as const
+const holderNotices = { probe: 'lost', atLeast: 1 } as const
+
+/**
+ * Starts a holder's work, and returns a time within it. A holder with heartbeats works through several of them, so
+ * that the fault can also begin just before a renewal, which is the worst moment.
+ */
+function beginWork(values: LockParams, phase: number) {
+  const renewal = renewalOf(values)
+  const isRenewed = renewal > 0 && renewal < leaseOf(values)
+  const workTime = isRenewed && !isElection(values) ? Math.max(values.workTime, 3 * leaseOf(values)) : values.workTime
+  const start = isElection(values) ? 2 * renewal : 10 * values.latency
+  return {
+    set: { workTime },
+    acts: isElection(values) ? [] : [{ at: 0, do: 'everybody' }],
+    at: atPhase(start, isRenewed ? renewal : workTime / 2, phase),
+  }
+}
+
+export const breakingPoints: LabBreakingPoints<LockParams> = {
+  calm: { pauseRate: 0, crashRate: 0, resources: 1 },
+  assume: (values) => ({
+    workTime: Math.min(800, roundDown(leaseOf(values) / 2)),
+    latency: Math.min(40, roundDown(leaseOf(values) / 30)),
+  }),
+  points: [
+    {
+      key: 'longWork',
+      question: 'How long may the work take?',
+      subject: 'Work of',
+      quantity: { kind: 'setting', key: 'workTime' },
+      settings,
+      whyNot: (values) =>
+        isElection(values) ? 'A leader renews its lease for as long as it runs, however long its work takes.' : undefined,
+      range: (values) => [values.ttl / 20, values.ttl * 20],
+      trial: (values, workTime) => ({
+        set: { workDistribution: 'constant' },
+        acts: [{ at: 0, do: 'everybody' }],
+        until: LEAD + workTime + 20 * values.latency,
+        failure: [expiresInUse],
+        failureText: 'the lock expires while it is in use',
+      }),
+    },
+    {
+      key: 'pause',
+      question: 'How long may the holder pause?',
+      subject: 'A pause of',
+      quantity: { kind: 'argument', act: 'pause', key: 'time' },
+      settings,
+      circumstances: ['workTime'],
+      range: (values) => [leaseOf(values) / 50, leaseOf(values) * 10],
+      trial(values, time, phase) {
+        const { acts, at, set } = beginWork(values, phase)
+        return {
+          set,
+          acts: [...acts, { at, do: 'pause', with: { time } }],
+          until: at + time + leaseOf(values),
+          harm: holderNotices,
+          failure: [expiresInUse],
+          failureText: 'the lock is lost while it is in use',
+        }
+      },
+    },
+    {
+      key: 'outage',
+      question: 'How long may the lock service be out of reach?',
+      subject: 'An outage of',
+      quantity: { kind: 'length', act: 'cut' },
+      settings,
+      whyNot: (values) => (renewalOf(values) > 0 ? undefined : 'Without heartbeats, a holder has nothing to renew.'),
+      range: (values) => [leaseOf(values) / 50, leaseOf(values) * 10],
+      trial(values, length, phase) {
+        const { acts, at, set } = beginWork(values, phase)
+        return {
+          set,
+          acts: [...acts, ...faultLasting(length, at, 'cut', 'heal')],
+          until: at + length + leaseOf(values),
+          failure: [expiresInUse, holderNotices],
+          failureText: isElection(values) ? 'the leader loses its lease' : 'the holder loses the lock',
+        }
+      },
+    },
+  ],
+}

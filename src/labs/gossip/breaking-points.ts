@@ -1,0 +1,77 @@
+import { formatDuration, type Millis } from '../../base/units.ts'
+import { atPhase, faultLasting, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import type { GossipParams } from './params/index.ts'
+
+const MINUTE = 60_000
+
+const settings = [
+  'probeInterval',
+  'suspicionMultiplier',
+  'heartbeatInterval',
+  'suspectAfter',
+  'deadAfter',
+  'phiThreshold',
+  'acceptablePause',
+] as const
+const falseDeath = [{ probe: 'falseDeaths', atLeast: 1 }] as const
+
+const periodOf = (values: GossipParams): Millis =>
+  values.watch === 'swim' ? values.probeInterval : values.heartbeatInterval
+
+/** About how long a silent node takes to be declared dead, once several nodes suspect it. */
+function timeToDeclare(values: GossipParams): Millis {
+  if (values.watch === 'swim') return (2 * values.suspicionMultiplier + 3) * values.probeInterval
+  const silence = values.watch === 'phi' ? values.phiThreshold * values.heartbeatInterval : values.suspectAfter
+  return silence + values.acceptablePause + values.deadAfter
+}
+
+const whyNot = ({ watch }: GossipParams): string | undefined =>
+  watch === 'off' ? 'The failure detector is off, so no node is declared dead.' : undefined
+
+export const breakingPoints: LabBreakingPoints<GossipParams> = {
+  calm: { loss: 0, rumors: false },
+  // An indirect probe crosses the network four times.
+  assume: (values) => ({
+    nodes: values.nodes,
+    latency: Math.min(200, roundDown(values.watch === 'swim' ? values.probeTimeout / 2.5 : periodOf(values) / 5)),
+  }),
+  points: [
+    {
+      key: 'partition',
+      question: 'How long may a partition last?',
+      subject: 'A partition of',
+      quantity: { kind: 'length', act: 'partition' },
+      isByChance: true,
+      settings,
+      whyNot,
+      range: (values) => [periodOf(values) / 2, 10 * timeToDeclare(values)],
+      trial(values, length, phase) {
+        const at = atPhase(3 * periodOf(values), periodOf(values), phase)
+        return {
+          acts: faultLasting(length, at, 'partition', 'heal'),
+          until: at + length + timeToDeclare(values),
+          failure: falseDeath,
+          failureText: 'a running node is declared dead',
+        }
+      },
+    },
+    {
+      key: 'loss',
+      question: 'How many messages may be lost?',
+      subject: 'A loss of',
+      quantity: { kind: 'setting', key: 'loss' },
+      isByChance: true,
+      settings: [...settings, 'streamProbe'],
+      whyNot,
+      range: () => [0.01, 1],
+      trial(values) {
+        const until = MINUTE * Math.ceil((3 * timeToDeclare(values)) / MINUTE)
+        return {
+          until,
+          failure: falseDeath,
+          failureText: `a running node is declared dead within ${formatDuration(until)}`,
+        }
+      },
+    },
+  ],
+}

@@ -1,0 +1,90 @@
+import type { Millis } from '../../base/units.ts'
+import { atPhase, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import { listTierLimits } from './model/tier-limits.ts'
+import { getUtilization } from './model/utilization.ts'
+import type { LimiterParams } from './params/index.ts'
+
+const LEAD: Millis = 1000
+/** A rate that exceeds the limit by less than this share is tried for as long as one that exceeds it by this much. */
+const LEAST_EXCESS = 0.01
+
+const settings = [
+  'limit',
+  'window',
+  'capacity',
+  'refill',
+  'longestWait',
+  'userRate',
+  'userBurst',
+  'limit1Calls',
+  'limit1Burst',
+  'limit2Calls',
+  'limit3Calls',
+  'limit4Calls',
+  'hybridRate',
+  'hybridBurst',
+  'hybridLimit',
+] as const
+
+const rejection = { failure: [{ probe: 'runRefused', atLeast: 1 }], failureText: 'calls are rejected' } as const
+
+/** The longest time that the selected limiter needs to forget a call: its window, or the refill of its bucket. */
+function memoryOf(values: LimiterParams): Millis {
+  switch (values.focus) {
+    case 'gates':
+      return Math.max(...listTierLimits(values).map(({ burst, calls, period }) => period * Math.max(1, burst / calls)))
+    case 'hybrid':
+      return Math.max(values.hybridWindow, (1000 * values.hybridBurst) / values.hybridRate)
+    case 'distributed':
+    case 'slidingLog':
+    case 'slidingCounter':
+    case 'fixedWindow':
+      return values.window
+    default:
+      return (1000 * values.capacity) / values.refill + values.longestWait
+  }
+}
+
+/** The calls per second that the limiter sustains for one user. That of a design is taken to be the refill rate. */
+function sustainedRateOf(values: LimiterParams): number {
+  const utilization = getUtilization({ ...values, background: 1, pattern: 'none', users: 1 })
+  return utilization > 0 ? 1 / utilization : values.refill
+}
+
+const whyNot = ({ limiting }: LimiterParams): string | undefined =>
+  limiting ? undefined : 'Rate limiting is off, so no call is rejected.'
+
+export const breakingPoints: LabBreakingPoints<LimiterParams> = {
+  calm: { patternCalls: 0, pattern: 'bursts', server: 'up', users: 1 },
+  assume: (values) => ({ background: roundDown(Math.min(200, sustainedRateOf(values) / 2)) }),
+  points: [
+    {
+      key: 'burst',
+      question: 'How large may a burst be?',
+      subject: 'From an idle client, a burst of',
+      quantity: { kind: 'argument', act: 'burst', key: 'calls' },
+      settings,
+      whyNot,
+      range: () => [1, 10_000],
+      trial(values, calls, phase) {
+        const at = atPhase(LEAD, Math.min(memoryOf(values), 10 * LEAD), phase)
+        return { ...rejection, failureText: 'some are rejected', set: { background: 0 }, acts: [{ at, do: 'burst', with: { calls } }], until: at + 2 * LEAD }
+      },
+    },
+    {
+      key: 'steadyRate',
+      question: 'How high may one client’s steady rate be?',
+      subject: 'An even rate of',
+      quantity: { kind: 'setting', key: 'background' },
+      settings,
+      whyNot,
+      range: (values) => [sustainedRateOf(values) / 10, sustainedRateOf(values) * 10],
+      trial(values, rate) {
+        // A slight excess takes long to use up what the limiter had in store.
+        const excess = rate / sustainedRateOf(values) - 1
+        const cycles = excess > 0 ? 2 + 1 / Math.max(LEAST_EXCESS, excess) : 2
+        return { ...rejection, set: { gaps: 'even' }, until: Math.ceil(LEAD + cycles * memoryOf(values) + 3000 / rate) }
+      },
+    },
+  ],
+}

@@ -1,0 +1,32 @@
+import type { Millis } from '../../base/units.ts'
+import { atPhase, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import type { ClusterParams } from './params.ts'
+
+/** The longest time that a follower waits for a heartbeat. */
+const longestTimeoutOf = ({ electionTimeout, maxElectionJitter }: ClusterParams): Millis =>
+  2 * electionTimeout + maxElectionJitter
+
+export const breakingPoints: LabBreakingPoints<ClusterParams> = {
+  calm: { loss: 0 },
+  assume: ({ electionTimeout }) => ({ latency: Math.min(50, roundDown(electionTimeout / 20)) }),
+  points: [
+    {
+      key: 'stall',
+      question: 'How long may the leader stall?',
+      subject: 'A stall of',
+      quantity: { kind: 'argument', act: 'stall', key: 'duration' },
+      settings: ['electionTimeout', 'heartbeat'],
+      circumstances: ['latency'],
+      range: (values) => [values.electionTimeout / 20, 10 * longestTimeoutOf(values)],
+      trial(values, duration, phase) {
+        const at = atPhase(2 * values.heartbeat + 1000, values.heartbeat, phase)
+        return {
+          acts: [{ at, do: 'stall', with: { duration } }],
+          until: at + duration + 2 * longestTimeoutOf(values),
+          failure: [{ part: 'roles.wins' }],
+          failureText: 'the cluster holds a needless election',
+        }
+      },
+    },
+  ],
+}
