@@ -11,6 +11,7 @@ import { DEFAULT_WEAK_POINT_TRIAL } from '../system/analysis/weak-points/search.
 import type { AnswerSource, CheckedAnswer, CheckOptions, GradebookRow } from './answer-types.ts'
 import type { CheckedClass } from './answers/check.ts'
 import { loadCourse } from './answers/course.ts'
+import type { BreakingPointOptions, BreakingPointReport } from './breaking-point-types.ts'
 import { fitImportedSettings, readConfig, readSystem, writeConfig } from './config.ts'
 import { SetpointError } from './error.ts'
 import { Execution } from './execution.ts'
@@ -62,6 +63,7 @@ import type {
 import { searchWeakPoints, toWeakPointsJson } from './weak-points.ts'
 
 export type * from './answer-types.ts'
+export type * from './breaking-point-types.ts'
 // biome-ignore lint/performance/noBarrelFile: this is the package's entry point
 export { SetpointError, type SetpointErrorCode } from './error.ts'
 export type * from './import-types.ts'
@@ -114,6 +116,24 @@ export async function sweep(input: Input, options: SweepOptions): Promise<SweepR
     best,
     summary: [...analysis.messages, ...caveats, ...listGuessNotes(request)],
   })
+}
+
+/** Finds how far the load or a fault can go before a lab's settings fail, as `setpoint-sim --breaking-points --json` does. */
+export async function findBreakingPoints(
+  input: Input,
+  options: BreakingPointOptions = {},
+): Promise<BreakingPointReport> {
+  const { imported, ...checked } = validate(
+    optionSchemas.findBreakingPoints,
+    options,
+    'options',
+  ) as BreakingPointOptions
+  const execution = new Execution(checked)
+  const { assumeForImport, searchRequest, startingFromPlay } = await import('./breaking-points.ts')
+  const set = { ...imported, ...checked.set }
+  const request = await prepare(startingFromPlay(input), { ...checked, set }, execution, true)
+  const assumed = imported ? await assumeForImport(request, Object.keys(set)) : {}
+  return (await searchRequest(request, assumed, execution)).report
 }
 
 /** Injects each single fault into a system and ranks the results, as `setpoint-sim --weak-points --json` does. */

@@ -127,6 +127,17 @@ export const optionSchemas = {
     vary: record(list(number)),
     ...optional({ ...trialOptions, ...executionOptions, probe: text, best: text }),
   }),
+  findBreakingPoints: fields(
+    optional({
+      set: settings,
+      imported: settings,
+      until: time,
+      site: text,
+      onWarning: callback<string>(),
+      signal: executionOptions.signal,
+      onProgress: executionOptions.onProgress,
+    }),
+  ),
   findWeakPoints: fields(
     optional({
       set: settings,

@@ -61,6 +61,9 @@ Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
   --probe name      The probe that a sweep measures. Default: the lab's failure metric.
   --best end        Which value of the probe is best: lowest or highest.
   --map key         Run one of the lab's predefined two-parameter sweeps.
+  --breaking-points  Find how far the load or a fault can go before a lab's settings fail, with a
+                    link to a run on each side. Starts from --preset play, and after --import
+                    assumes a load with which the settings run healthy. Default: --within 10m.
   --weak-points     Inject each single fault into a system and rank the results.
                     Defaults: --seeds 3 --within 10m, and an --until that leaves time to recover.
   --fault-duration time  How long --weak-points holds each fault. Default: long enough for the
@@ -116,7 +119,7 @@ Exit status: 0 all invariants held, 1 an invariant was violated, 2 invalid input
 
 /** The default for `--within`. */
 const DEFAULT_TIME_LIMIT: Millis = 60_000
-const searches = ['--weak-points', '--suggest-fixes', '--review', '--drill']
+const searches = ['--breaking-points', '--weak-points', '--suggest-fixes', '--review', '--drill']
 /** The default for `--within` in a search, which can take hundreds of runs. */
 const SEARCH_TIME_LIMIT: Millis = 600_000
 
@@ -163,7 +166,16 @@ export interface CliArguments {
   readonly jobs?: number
   readonly site?: string
   /** The table to print instead of the run summary. */
-  readonly prints: 'sweep' | 'map' | 'series' | 'log' | 'weak-points' | 'suggest-fixes' | 'review' | undefined
+  readonly prints:
+    | 'sweep'
+    | 'map'
+    | 'series'
+    | 'log'
+    | 'breaking-points'
+    | 'weak-points'
+    | 'suggest-fixes'
+    | 'review'
+    | undefined
   /** Undefined for human-readable text. */
   readonly format: 'json' | 'csv' | 'jsonl' | undefined
   /** What to print instead of running the scenario. */
@@ -218,6 +230,7 @@ const options = {
   save: flag,
   yaml: flag,
   link: flag,
+  'breaking-points': flag,
   'weak-points': flag,
   'suggest-fixes': flag,
   review: flag,
@@ -321,6 +334,17 @@ const inapplicableOptions = {
   map: ['--probe', '--best', '--versus', '--versus-system', '--goal', '--seeds', '--seed', '--until', '--act'],
   series: ['--probe', '--best', '--versus', '--versus-system', '--goal', '--seeds'],
   log: ['--probe', '--best', '--versus', '--versus-system', '--goal', '--seeds'],
+  'breaking-points': [
+    '--probe',
+    '--best',
+    '--versus',
+    '--versus-system',
+    '--goal',
+    '--csv',
+    '--jsonl',
+    '--seed',
+    '--seeds',
+  ],
   'weak-points': ['--probe', '--best', '--versus', '--versus-system', '--goal', '--act'],
   'suggest-fixes': ['--probe', '--best', '--versus', '--versus-system', '--goal', '--csv', '--jsonl'],
   review: [
@@ -355,7 +379,7 @@ function outputOf(input: ReadonlySet<string>): Pick<CliArguments, 'prints' | 'sh
     rejectOtherThanCheckOptions(input)
     return { prints: undefined, shows: undefined, format: oneOf('json', 'csv', 'jsonl') }
   }
-  const prints = oneOf('sweep', 'map', 'series', 'log', 'weak-points', 'suggest-fixes', 'review')
+  const prints = oneOf('sweep', 'map', 'series', 'log', 'breaking-points', 'weak-points', 'suggest-fixes', 'review')
   const idle = inapplicableOptions[prints ?? 'figures'].find((option) => input.has(option))
   if (idle)
     throw new UsageError(`${idle} has no effect on ${prints ? `--${prints}` : 'a single run’s summary'}; see --help.`)

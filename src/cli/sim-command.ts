@@ -84,7 +84,8 @@ async function execute(
   else if (args.shows === 'yaml') ended = success(specOfLab(request.lab))
   else if (args.shows === 'link') ended = success(`${linkOf(request, args)}\n`)
   else ended = await simulate(argv, labs, undefined, settings, onProgress, isTerminal, onFinding)
-  const lines = [...messages, ...listActiveWarnings(request), ...(args.shows ? notices : [])]
+  const warnings = args.prints === 'breaking-points' ? [] : listActiveWarnings(request)
+  const lines = [...messages, ...warnings, ...(args.shows ? notices : [])]
   return { ...ended, stderr: lines.map((line) => `${line}\n`).join('') + ended.stderr }
 }
 

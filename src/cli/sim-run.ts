@@ -54,10 +54,7 @@ export async function simulate(
     if (args.help) return { stdout: usage, stderr: '', status: 0 }
     if (args.drill === undefined) await loadSandboxForArguments(args, labs, imported)
     const end = wall() + args.within
-    const isSearch = args.drill !== undefined || ['weak-points', 'suggest-fixes', 'review'].includes(args.prints ?? '')
-    const onProgress: ProgressListener | undefined = isSearch
-      ? (progress) => listener?.(progress, 'Searching', 'runs', true)
-      : listener
+    const onProgress = withActivity(args, listener)
     const execution = new Execution({ jobs: args.jobs, onProgress }, () => wall() >= end)
     if (args.drill !== undefined) return toResult(await reportDrill(labs, args, execution, onProgress))
     const request = await execution.drive(resolveArguments(args, labs, imported, execution.budget))
@@ -66,6 +63,8 @@ export async function simulate(
       map: reportSweepMap,
       series: reportSeriesOrLog,
       log: reportSeriesOrLog,
+      'breaking-points': async () =>
+        (await import('./sim-breaking-points.ts')).reportBreakingPoints(request, args, execution, imported),
       'weak-points': reportWeakPoints,
       'suggest-fixes': reportFixes,
       review: () => reportReview(request, args, execution, onFinding),
@@ -75,6 +74,13 @@ export async function simulate(
   } catch (error) {
     return errorResult(error)
   }
+}
+
+/** A search names its activity, and also reports its progress in a file or pipe. */
+function withActivity({ drill, prints }: CliArguments, listener?: ProgressListener): ProgressListener | undefined {
+  if (prints === 'breaking-points') return (progress) => listener?.(progress, 'Searching', 'breaking points', true)
+  const isSearch = drill !== undefined || ['weak-points', 'suggest-fixes', 'review'].includes(prints ?? '')
+  return isSearch ? (progress) => listener?.(progress, 'Searching', 'runs', true) : listener
 }
 
 function toResult(report: CliReport, earlier: readonly string[] = []): CommandResult {

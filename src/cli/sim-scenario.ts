@@ -8,6 +8,7 @@ import { SPEC } from '../contract/derive.ts'
 import { loadSandboxFor } from '../contract/design/code-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { asCode, MAX_CODE_LENGTH, MAX_DESIGN_LENGTH, type Params, type ParamValues } from '../contract/param.ts'
+import { PLAY } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { isSystem, requireSystem } from '../contract/system/lab.ts'
 import { type Resumable, runWithinBudget } from '../experiment/resumable.ts'
@@ -108,7 +109,9 @@ function loadScenario(args: CliArguments, labs: readonly AnyLab[]): LoadedScenar
     return fromSystem(readSystemFile(system, requireLab(id, labs)))
   }
   if (lab === undefined) throw new UsageError('Specify a link, a file, --lab or --system; see --help.')
-  return fromPreset(requireLab(lab, labs), preset)
+  const named = requireLab(lab, labs)
+  // The page searches from Play, and both must find the same.
+  return fromPreset(named, preset ?? (args.prints === 'breaking-points' && named.play ? PLAY : undefined))
 }
 
 /** Runs a saved scenario on another system. All of its acts are kept, so that no goal passes without its fault. */

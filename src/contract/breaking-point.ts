@@ -2,7 +2,10 @@ import type { Millis } from '../base/units.ts'
 import type { ParamValues } from './param.ts'
 import type { Condition, PlannedAct } from './preset.ts'
 
-/** What a search varies: a setting from time 0, an argument of an act, or how long the fault that an act begins lasts. */
+/**
+ * What a search varies: a setting from time 0, an argument of an act, or how long the fault that an act begins lasts.
+ * A fault that a slider begins has that setting's key as its `act`.
+ */
 export type Quantity<Key extends string = string> =
   | { readonly kind: 'setting'; readonly key: Key }
   | { readonly kind: 'argument'; readonly act: string; readonly key: string }

@@ -1,5 +1,6 @@
 // Derives the other run in which one action has another size.
 import { formatDuration } from '../base/units.ts'
+import { formatParamValue } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { nameEpisode } from './episode-text.ts'
 import { type Episode, listEpisodes } from './episodes.ts'
@@ -17,13 +18,17 @@ function resizeActs(
   return acts.map((act, index) => (index === peak ? { ...act, with: { ...act.with, [argument]: value } } : act))
 }
 
-/** "“Burst of 25”", or with a length "“Database down” for 6 s". */
+/** "“Burst of 25”", "“Disk stall” of 2 s" if the action's name lacks the value, or "“Database down” for 6 s". */
 function nameSize(lab: AnyLab, scenario: Scenario, { argument, episode: key }: Resized): string {
   const episode = listEpisodes(lab, scenario).find((each) => each.key === key)
   if (!episode) return ''
+  const { control, end, peak, start } = episode
   const name = `“${nameEpisode(lab, scenario, episode)}”`
-  const { end, start } = episode
-  return argument === undefined && end !== undefined ? `${name} for ${formatDuration(end - start)}` : name
+  if (argument === undefined) return end === undefined ? name : `${name} for ${formatDuration(end - start)}`
+  const act = lab.acts[control]
+  const param = act?.args?.[argument]
+  if (!param || act.flag.includes(`{${argument}}`)) return name
+  return `${name} of ${formatParamValue(param, scenario.acts[peak]?.with?.[argument] ?? param.default)}`
 }
 
 /** Returns the run with its titles. It is the user's run if that no longer has the action, or the fault has no end. */

@@ -5,6 +5,7 @@ import { needsOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
+import { PLAY } from '../../contract/play.ts'
 import {
   type BreakingPointResult,
   type FailingValue,
@@ -13,7 +14,8 @@ import {
   type TestedValue,
 } from '../../scenario/breaking-points/result.ts'
 import { paramsAt } from '../../scenario/run.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import { presetScenario, type Scenario } from '../../scenario/scenario.ts'
+import { pick } from '../../scenario/setting-changes.ts'
 import { MAX_RUN_DURATION } from '../../scenario/valid-values.ts'
 import { findBoundary, type Outcome, type Work } from './boundary.ts'
 import { findDeciding, type Known, type Replay } from './deciding.ts'
@@ -22,7 +24,7 @@ import { type Allowance, type PlayedTrial, planTrial, playTrial, UnfinishedTrial
 import { listRoundValues } from './values.ts'
 
 /** How many trials must agree on a value. */
-const TRIALS = 16
+const TRIALS = 24
 const TRIALS_BY_CHANCE = 32
 /** The events and samples that one breaking point may take, which is about 20 s of work. */
 const MAX_STEPS = 40_000_000
@@ -79,13 +81,17 @@ function* findCauses({ lab, params, point }: Subject, { breaks, holds }: Values,
     ...(holds ? [{ value: holds.value, outcome: 'held' } as const] : []),
     ...(breaks ? [{ value: breaks.value, outcome: 'broke' } as const] : []),
   ]
+  const { circumstances = [] } = point
   const replay: Replay = function* (changed, value, trial) {
     if (point.whyNot?.(changed) !== undefined) return 'unclear'
     return (yield* playTrial(lab, planTrial(lab, point, changed, value, trial), allowance)).outcome
   }
   return {
     decidedBy: yield* findDeciding(lab, params, point.settings, known, replay),
-    dependsOn: yield* findDeciding(lab, params, point.circumstances ?? [], known, replay),
+    // The odds of a failure within a period follow the load, even where too little to reverse one of the two values.
+    dependsOn: point.isByChance
+      ? pick(params, (key) => circumstances.includes(key))
+      : yield* findDeciding(lab, params, circumstances, known, replay),
   }
 }
 
@@ -168,13 +174,14 @@ export function* searchBreakingPoints(
   lab: AnyLab,
   declared: LabBreakingPoints,
   scenario: Scenario,
-  time: Millis = Infinity,
+  time: Millis,
   maxSteps = MAX_STEPS,
 ): Generator<BreakingPointProgress, readonly BreakingPointResult[]> {
   const params = toTrialSettings(lab, declared, scenario, time)
+  const usual = presetScenario(lab, PLAY).params
   const total = declared.points.length
   const found: BreakingPointResult[] = []
-  const report = (): BreakingPointProgress => ({ done: found.length, total, results: sortBreakingPoints(found) })
+  const report = (): BreakingPointProgress => ({ done: found.length, total, results: sortBreakingPoints(found, usual) })
   for (const point of declared.points) {
     const work = searchPoint({ lab, point, params }, maxSteps)
     let step = work.next()

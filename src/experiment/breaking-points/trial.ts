@@ -5,7 +5,8 @@ import type { AnyLab } from '../../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
 import type { Condition } from '../../contract/preset.ts'
 import { type Scenario, sortActs } from '../../scenario/scenario.ts'
-import { type AnyRun, conditionChecker, startRun } from '../condition.ts'
+import type { AnySimulation } from '../../sim/simulation.ts'
+import { conditionChecker, startRun } from '../condition.ts'
 import type { Outcome, Work } from './boundary.ts'
 
 /** Its multiples spread evenly between 0 and 1, however many are taken. */
@@ -60,7 +61,7 @@ export function planTrial(
 }
 
 /** Advances a run by one step. Throws if it exceeds the allowance or a limit of the simulation. */
-function advance(run: AnyRun, time: Millis, allowance: Allowance): void {
+function advance(run: AnySimulation, time: Millis, allowance: Allowance): void {
   const before = run.number
   run.advance({ time, event: Infinity }, { events: allowance.steps })
   allowance.steps -= run.number - before + 1
@@ -91,5 +92,7 @@ export function* playTrial(lab: AnyLab, trial: PlannedTrial, allowance: Allowanc
     if (harmedAt === undefined && isHarmed()) harmedAt = run.now
     if (Math.floor(allowance.steps / STEPS_PER_SLICE) < slice) yield
   }
-  return harmedAt === undefined ? { outcome: judgeAbsence(trial), time: run.now } : { outcome: 'unclear', time: harmedAt }
+  return harmedAt === undefined
+    ? { outcome: judgeAbsence(trial), time: run.now }
+    : { outcome: 'unclear', time: harmedAt }
 }

@@ -66,7 +66,10 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
       quantity: { kind: 'setting', key: 'rate' },
       settings: ['maxInstances'],
       circumstances: ['capacity'],
-      range: (values) => [fleetCapacity(values, values.maxInstances) / 10, fleetCapacity(values, values.maxInstances) * 3],
+      range: (values) => [
+        fleetCapacity(values, values.maxInstances) / 10,
+        fleetCapacity(values, values.maxInstances) * 3,
+      ],
       trial: (values) => ({
         ...requestsFail,
         set: { startInstances: values.maxInstances },

@@ -11,7 +11,8 @@ const loss = { probe: 'lost', atLeast: 1 } as const
 
 /** Lists the events that hold a producer back. It is empty if nothing does. */
 function listHolds({ obeys, overflow, pausesAt, reaction, system, bounded }: PressureParams): readonly Condition[] {
-  if (system !== 'queue') return obeys ? [{ part: system === 'outbound' ? 'outbound.slowsDown' : 'inbound.window' }] : []
+  if (system !== 'queue')
+    return obeys ? [{ part: system === 'outbound' ? 'outbound.slowsDown' : 'inbound.window' }] : []
   const blocked = bounded && overflow === 'block' ? [{ part: 'flow.waitsOutside' }] : []
   if (reaction === 'ignore') return blocked
   if (reaction === 'credit') return [...blocked, { part: 'credit.runsOut' }]

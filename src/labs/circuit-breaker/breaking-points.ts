@@ -37,7 +37,12 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       trial(values, _, phase) {
         const at = atPhase(Math.min(windowTimeOf(values), MINUTE) + 2000, 10_000, phase)
         const period = periodOf(values, 5 * MINUTE)
-        return { acts: [{ at, do: 'kill' }], until: at + period, success: { probe: 'opens', atLeast: 1 }, failureText: `the breaker does not open in an outage of ${formatDuration(period)}` }
+        return {
+          acts: [{ at, do: 'kill' }],
+          until: at + period,
+          success: { probe: 'opens', atLeast: 1 },
+          failureText: `the breaker does not open in an outage of ${formatDuration(period)}`,
+        }
       },
     },
     {
@@ -51,7 +56,11 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       range: () => [0.0001, 1],
       trial(values) {
         const period = periodOf(values, 10 * MINUTE)
-        return { until: period, failure: [{ probe: 'opens', atLeast: 1 }], failureText: `the breaker opens on a working backend within ${formatDuration(period)}` }
+        return {
+          until: period,
+          failure: [{ probe: 'opens', atLeast: 1 }],
+          failureText: `the breaker opens on a working backend within ${formatDuration(period)}`,
+        }
       },
     },
   ],

@@ -42,7 +42,9 @@ export const breakingPoints: LabBreakingPoints<LockParams> = {
       quantity: { kind: 'setting', key: 'workTime' },
       settings,
       whyNot: (values) =>
-        isElection(values) ? 'A leader renews its lease for as long as it runs, however long its work takes.' : undefined,
+        isElection(values)
+          ? 'A leader renews its lease for as long as it runs, however long its work takes.'
+          : undefined,
       range: (values) => [values.ttl / 20, values.ttl * 20],
       trial: (values, workTime) => ({
         set: { workDistribution: 'constant' },

@@ -32,7 +32,6 @@ export const breakingPoints: LabBreakingPoints<GossipParams> = {
   calm: { loss: 0, rumors: false },
   // An indirect probe crosses the network four times.
   assume: (values) => ({
-    nodes: values.nodes,
     latency: Math.min(200, roundDown(values.watch === 'swim' ? values.probeTimeout / 2.5 : periodOf(values) / 5)),
   }),
   points: [

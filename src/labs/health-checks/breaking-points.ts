@@ -11,6 +11,9 @@ const KILLS_OF_A_LOOP = 3
 
 const hasLiveness = ({ liveReads }: HealthParams): boolean => liveReads !== 'none'
 
+const whyNoRestart = (values: HealthParams): string | undefined =>
+  hasLiveness(values) ? undefined : 'There is no liveness probe to restart a pod.'
+
 /** The longest time from a pod's start, or from a fault, until its probes have failed often enough to kill it. */
 const timeToKill = (values: HealthParams): Millis =>
   (values.startupProbe
@@ -66,25 +69,52 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
           acts: [{ at, do: 'kill', with: { replica: 0 } }],
           until: at + KILLS_OF_A_LOOP * (life + backoff),
           harm: { probe: 'falseRestarts', atLeast: 1 },
-          failure: [{ probe: 'falseRestarts', atLeast: KILLS_OF_A_LOOP }], failureText: 'the pod restarts forever',
+          failure: [{ probe: 'falseRestarts', atLeast: KILLS_OF_A_LOOP }],
+          failureText: 'the pod restarts forever',
+        }
+      },
+    },
+    {
+      key: 'stall',
+      question: 'How long may a pod stall, as under load or in a garbage collection?',
+      subject: 'A stall of',
+      quantity: { kind: 'length', act: 'hungShare' },
+      settings: ['livePeriod', 'liveFall', 'liveTimeout'],
+      whyNot: whyNoRestart,
+      range: (values) => [SECOND / 10, 3 * timeToFailLiveness(values)],
+      trial(values, length, phase) {
+        const at = atPhase(LEAD, values.livePeriod, phase)
+        return {
+          acts: [
+            { at, set: { hungShare: 0.05 } },
+            { at: at + length, do: 'heal' },
+          ],
+          until: at + length + values.livePeriod + values.liveTimeout,
+          failure: [{ part: 'flow.kills' }],
+          failureText: 'the liveness probe restarts a pod that would have recovered',
         }
       },
     },
     {
       key: 'outageEmptiesRotation',
-      question: 'How long may the database be down before no pod gets traffic?',
+      question: 'How long may the database be down before a service has no pod in rotation?',
       subject: 'An outage of',
       quantity: { kind: 'length', act: 'dbDown' },
+      isByChance: true,
       settings: ['readyPeriod', 'readyFall', 'lbInterval', 'lbFall', 'dbInterval', 'checkFall'],
       circumstances: ['readyReads'],
+      whyNot: ({ outliers, readyReads, rotationBy }) =>
+        rotationBy === 'readiness' && readyReads === 'none' && !outliers
+          ? 'There is no readiness probe to take a pod out of the rotation.'
+          : undefined,
       range: (values) => [SECOND / 10, Math.max(10 * MINUTE, 2 * timeToRemove(values))],
       trial(values, length, phase) {
         const at = atPhase(LEAD, routingPeriod(values), phase)
         return {
           acts: faultLasting(length, at, 'dbDown', 'heal'),
           until: at + length + timeToRemove(values),
-          harm: { probe: 'removals', atLeast: 1 },
-          failure: [{ probe: 'available', atMost: 0 }], failureText: 'every pod leaves the rotation',
+          failure: ['auth', 'orders', 'search'].map((probe) => ({ probe, atMost: 0 })),
+          failureText: 'every pod of a service leaves the rotation',
         }
       },
     },
@@ -95,14 +125,15 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       quantity: { kind: 'length', act: 'dbDown' },
       settings: ['livePeriod', 'liveFall'],
       circumstances: ['liveReads'],
-      whyNot: (values) => (hasLiveness(values) ? undefined : 'There is no liveness probe to restart a pod.'),
+      whyNot: whyNoRestart,
       range: (values) => [SECOND / 10, Math.max(5 * MINUTE, 2 * timeToFailLiveness(values))],
       trial(values, length, phase) {
         const at = atPhase(LEAD, values.livePeriod, phase)
         return {
           acts: faultLasting(length, at, 'dbDown', 'heal'),
           until: at + length + timeToFailCheck(values) + timeToFailLiveness(values),
-          failure: [{ probe: 'falseRestarts', atLeast: 1 }], failureText: 'the liveness probe restarts healthy pods',
+          failure: [{ probe: 'falseRestarts', atLeast: 1 }],
+          failureText: 'the liveness probe restarts healthy pods',
         }
       },
     },

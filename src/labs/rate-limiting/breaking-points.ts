@@ -68,7 +68,13 @@ export const breakingPoints: LabBreakingPoints<LimiterParams> = {
       range: () => [1, 10_000],
       trial(values, calls, phase) {
         const at = atPhase(LEAD, Math.min(memoryOf(values), 10 * LEAD), phase)
-        return { ...rejection, failureText: 'some are rejected', set: { background: 0 }, acts: [{ at, do: 'burst', with: { calls } }], until: at + 2 * LEAD }
+        return {
+          ...rejection,
+          failureText: 'some are rejected',
+          set: { background: 0 },
+          acts: [{ at, do: 'burst', with: { calls } }],
+          until: at + 2 * LEAD,
+        }
       },
     },
     {

@@ -57,15 +57,22 @@ export const isLessWorse = ({ range: [mildest, harshest] }: Pick<BreakingPointRe
 export const findFailingValue = ({ breaks, breaksSometimes }: BreakingPointResult): FailingValue | null =>
   breaks ?? breaksSometimes
 
-function rank(result: BreakingPointResult): number {
-  if (result.status !== 'searched') return 3
+function rank(result: BreakingPointResult, usual: ParamValues): number {
+  if (result.status !== 'searched') return 4
   if (result.exceededBy !== undefined) return 0
-  return findFailingValue(result) ? 1 : 2
+  if (!findFailingValue(result)) return 3
+  const isAboutChange = Object.entries(result.decidedBy).some(([key, value]) => value !== usual[key])
+  return isAboutChange || !result.holds ? 1 : 2
 }
 
-/** Puts first the limits that the user's run exceeds, then the other limits, and last the questions without a result. */
-export const sortBreakingPoints = (results: readonly BreakingPointResult[]): readonly BreakingPointResult[] =>
-  results.toSorted((a, b) => rank(a) - rank(b))
+/**
+ * Puts first the limits that the user's run exceeds. Next are those at which nothing holds, or which a setting decides
+ * that differs from the `usual` ones, as a file's do. Questions without a limit come last.
+ */
+export const sortBreakingPoints = (
+  results: readonly BreakingPointResult[],
+  usual: ParamValues,
+): readonly BreakingPointResult[] => results.toSorted((a, b) => rank(a, usual) - rank(b, usual))
 
 /** Returns a trial as a link holds it: at the time of its result and, if it fails, beside the run that holds. */
 export function shareTestedValue({ other, scenario, time }: FailingValue): SharedScenario {

@@ -1,5 +1,5 @@
 // The sentences of a breaking point, which the page and the CLI share.
-import { capitalize, formatCount, formatSetting, pluralize } from '../../base/units.ts'
+import { capitalize, formatCount, formatSetting } from '../../base/units.ts'
 import { formatList } from '../../base/word-list.ts'
 import { formatParamValue } from '../../contract/display/text.ts'
 import { inSentence } from '../../contract/display/tuning-text.ts'
@@ -18,9 +18,9 @@ export interface BreakingPointText {
   readonly breaksLabel: string
   /** "Your run is beyond this limit, at 45 s." */
   readonly exceeded: string
-  /** "Liveness period and liveness failure threshold decide it." */
+  /** "It is decided by liveness period and liveness failure threshold." */
   readonly decidedBy: string
-  /** "This is at the assumed arrival rate of 5/s." */
+  /** "This is for the assumed arrival rate of 5/s." */
   readonly dependsOn: string
 }
 
@@ -46,20 +46,20 @@ function describeVerdict(result: BreakingPointResult): string {
 
 const labelOf = (lab: AnyLab, key: string): string => inSentence(lab.params[key]?.label ?? key)
 
-/** "arrival rate of 5/s", or for a choice "liveness scope “Process”". */
-function nameValues(lab: AnyLab, values: ParamValues, article: (key: string) => string): readonly string[] {
+/** "the arrival rate of 5/s", or for a choice "the liveness scope “Process”". */
+function nameCircumstances(lab: AnyLab, values: ParamValues, assumed: readonly string[]): readonly string[] {
   return Object.entries(values).flatMap(([key, value]) => {
     const param = lab.params[key]
     if (!param) return []
     const text = formatParamValue(param, value)
-    return `${article(key)}${labelOf(lab, key)} ${param.kind === 'number' ? `of ${text}` : `“${text}”`}`
+    const name = `${assumed.includes(key) ? 'the assumed' : 'the'} ${labelOf(lab, key)}`
+    return param.kind === 'number' ? `${name} of ${text}` : `${name} “${text}”`
   })
 }
 
 function describeDeciding(lab: AnyLab, { decidedBy }: BreakingPointResult): string {
   const labels = Object.keys(decidedBy).map((key) => labelOf(lab, key))
-  if (labels.length === 0) return ''
-  return `${capitalize(formatList(labels))} ${pluralize(labels.length, 'decides', 'decide')} it.`
+  return labels.length > 0 ? `It is decided by ${formatList(labels)}.` : ''
 }
 
 /** Words a result. `assumed` lists the settings whose values neither a file nor the user gave. */
@@ -70,7 +70,7 @@ export function describeBreakingPoint(
 ): BreakingPointText {
   const { breaks, breaksSometimes, dependsOn, exceededBy, holds, question } = result
   const failing = breaks ?? breaksSometimes
-  const circumstances = nameValues(lab, dependsOn, (key) => (assumed.includes(key) ? 'the assumed ' : 'the '))
+  const circumstances = nameCircumstances(lab, dependsOn, assumed)
   return {
     title: question,
     verdict: describeVerdict(result),
@@ -78,12 +78,15 @@ export function describeBreakingPoint(
     breaksLabel: failing ? `${breaks ? 'Breaks' : 'Can break'} ${formatOnset(result, failing.value)}` : '',
     exceeded: exceededBy === undefined ? '' : `Your run is beyond this limit, at ${formatValue(result, exceededBy)}.`,
     decidedBy: describeDeciding(lab, result),
-    dependsOn: circumstances.length > 0 ? `This is at ${formatList(circumstances)}.` : '',
+    dependsOn: circumstances.length > 0 ? `This is for ${formatList(circumstances)}.` : '',
   }
 }
 
-/** "Assumed: arrival rate of 5/s and service time of 100 ms." Empty if nothing was assumed. */
+/** "Assumed: arrival rate (5/s) and service time (100 ms)." Empty if nothing was assumed. */
 export function describeAssumed(lab: AnyLab, assumed: ParamValues): string {
-  const named = nameValues(lab, assumed, () => '')
+  const named = Object.entries(assumed).flatMap(([key, value]) => {
+    const param = lab.params[key]
+    return param ? `${labelOf(lab, key)} (${formatParamValue(param, value)})` : []
+  })
   return named.length > 0 ? `Assumed: ${formatList(named)}.` : ''
 }

@@ -1,0 +1,113 @@
+import type { Quantity } from '../contract/breaking-point.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
+import { PLAY } from '../contract/play.ts'
+import { isSystem } from '../contract/system/lab.ts'
+import { searchBreakingPoints } from '../experiment/breaking-points/search.ts'
+import type { Resumable } from '../experiment/resumable.ts'
+import { labsWithBreakingPoints, loadBreakingPoints } from '../labs/breaking-point-catalog.ts'
+import { assumeMissingValues } from '../scenario/breaking-points/assumptions.ts'
+import { type BreakingPointResult, type FailingValue, shareTestedValue } from '../scenario/breaking-points/result.ts'
+import { describeBreakingPoint } from '../scenario/breaking-points/text.ts'
+import { presetScenario, withSettings } from '../scenario/scenario.ts'
+import { differingFrom } from '../scenario/setting-changes.ts'
+import type { BreakingPointReport, LabBreakingPoint, LinkedValue } from './breaking-point-types.ts'
+import { SetpointError } from './error.ts'
+import type { Execution } from './execution.ts'
+import { linkTo } from './link.ts'
+import type { RunRequest } from './request.ts'
+import type { Input } from './types.ts'
+
+async function requireBreakingPoints(lab: AnyLab) {
+  const declared = await loadBreakingPoints(lab.id)
+  if (declared) return declared
+  const advice = isSystem(lab)
+    ? 'The search for a system’s weak points finds the load at which it breaks.'
+    : `These labs have some: ${labsWithBreakingPoints.join(', ')}.`
+  throw new SetpointError(`${lab.id} has no breaking points. ${advice}`)
+}
+
+/** The page searches from Play, so an input that only names its lab does too. */
+export function startingFromPlay(input: Input): Input {
+  if (typeof input !== 'object' || input === null || Object.keys(input).join() !== 'lab') return input
+  return 'lab' in input && labsWithBreakingPoints.includes(String(input.lab)) ? { ...input, preset: PLAY } : input
+}
+
+/**
+ * Returns the values to assume after an import. `given` lists the imported and typed settings. Any other in which the
+ * scenario differs from Play was chosen by someone too.
+ */
+export async function assumeForImport({ lab, shared }: RunRequest, given: readonly string[]): Promise<ParamValues> {
+  const { params } = shared.scenario
+  const changed = Object.keys(differingFrom(params, presetScenario(lab, PLAY).params))
+  return assumeMissingValues(lab, await requireBreakingPoints(lab), params, [...given, ...changed])
+}
+
+function nameQuantity(quantity: Quantity): string {
+  if (quantity.kind === 'setting') return quantity.key
+  return `${quantity.act}.${quantity.kind === 'length' ? 'length' : quantity.key}`
+}
+
+function toPublicResult(
+  { lab, site }: RunRequest,
+  result: BreakingPointResult,
+  assumed: ParamValues,
+): LabBreakingPoint {
+  const { decidedBy, dependsOn, exceededBy, key, question, range, status, unit } = result
+  const text = describeBreakingPoint(lab, result, Object.keys(assumed))
+  function withLink(tested: FailingValue | null): LinkedValue | null {
+    const link = tested && linkTo(site, lab, shareTestedValue(tested))
+    return tested && { value: tested.value, ...(link && { link }) }
+  }
+  return {
+    key,
+    quantity: nameQuantity(result.quantity),
+    unit,
+    question,
+    text: [text.verdict, text.exceeded, text.decidedBy, text.dependsOn].filter(Boolean).join(' '),
+    status,
+    range: { mildest: range[0], harshest: range[1] },
+    holds: withLink(result.holds),
+    breaks: withLink(result.breaks),
+    breaksSometimes: withLink(result.breaksSometimes),
+    decidedBy,
+    dependsOn,
+    ...(exceededBy !== undefined && { exceededBy }),
+  }
+}
+
+/** The results, and how many questions the time limit left without one. */
+export interface SearchedBreakingPoints {
+  readonly report: BreakingPointReport
+  readonly results: readonly BreakingPointResult[]
+  readonly unsearched: number
+}
+
+/** Searches the breaking points of the settings at the request's end, with the `assumed` values from time 0. */
+export async function searchRequest(
+  request: RunRequest,
+  assumed: ParamValues,
+  execution: Execution,
+): Promise<SearchedBreakingPoints> {
+  const { hasChosenEnd, lab, shared } = request
+  const declared = await requireBreakingPoints(lab)
+  const scenario = withSettings(shared.scenario, assumed)
+  const time = hasChosenEnd ? shared.position.time : (scenario.acts.at(-1)?.at ?? 0)
+  function* search(): Resumable<readonly BreakingPointResult[]> {
+    let latest: readonly BreakingPointResult[] = []
+    for (const { results } of searchBreakingPoints(lab, declared, scenario, time)) {
+      if (results.length > latest.length) execution.completeRun()
+      latest = results
+      if (yield) break
+    }
+    return latest
+  }
+  execution.plan(declared.points.length)
+  const results = await execution.drive(search())
+  const breakingPoints = results.map((result) => toPublicResult(request, result, assumed))
+  return {
+    report: { lab: lab.id, semantics: scenario.semantics, assumed, breakingPoints },
+    results,
+    unsearched: declared.points.length - results.length,
+  }
+}

@@ -1,0 +1,110 @@
+// The rules that every lab's breaking points keep. `npm run bench -- --breaking-points` has larger samples.
+import { describe, expect, test } from 'vitest'
+import { startRun } from '../../src/experiment/condition.ts'
+import { createRunState } from '../../src/experiment/run-state.ts'
+import { labsWithBreakingPoints } from '../../src/labs/breaking-point-catalog.ts'
+import { labIds } from '../../src/labs/catalog.ts'
+import { assumeMissingValues } from '../../src/scenario/breaking-points/assumptions.ts'
+import { findFailingValue, shareTestedValue } from '../../src/scenario/breaking-points/result.ts'
+import { resolveOtherRun } from '../../src/scenario/other-run.ts'
+import { withDesign, withSettings } from '../../src/scenario/scenario.ts'
+import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
+import { countConfirming, loadPlay, readExamples, searchAll, searchValues, widthOf } from './search.ts'
+
+const EXERCISES = 7
+/** Beyond this ratio between its two values, a result says little. */
+const MAX_WIDTH = 10
+/** One error fails a check of few requests, so only a very rare one is always promoted. */
+const wider: Readonly<Record<string, number>> = { 'deployment-controller rareErrors': 50 }
+
+test.each(labIds.slice(0, EXERCISES))('the exercise %s has at least two breaking points', async (id) => {
+  expect((await loadPlay(id)).declared.points.length).toBeGreaterThanOrEqual(2)
+})
+
+describe.each(labsWithBreakingPoints)('%s', async (id) => {
+  const loaded = await loadPlay(id)
+  const { declared, lab, scenario } = loaded
+
+  test.each(declared.points)('$key keeps to trials that the search did not use, and links to its runs', ({ key }) => {
+    const result = searchValues(loaded, key)
+    expect(result).toMatchObject({ status: 'searched', breaksSometimes: null })
+    expect(result.holds).not.toBeNull()
+    expect(result.exceededBy).toBeUndefined()
+    expect(Math.min(...countConfirming(loaded, result, 10))).toBeGreaterThanOrEqual(9)
+    expect(widthOf(result)).toBeLessThanOrEqual(wider[`${id} ${key}`] ?? MAX_WIDTH)
+    const failing = findFailingValue(result)
+    if (!failing?.other) return
+    const resolved = resolveOtherRun(lab, failing.scenario, failing.other, failing.time)
+    expect(resolved.scenario).toEqual(result.holds?.scenario)
+    expect(resolved.title.replace('With ', '')).not.toBe(resolved.ownTitle.replace('Your run: ', ''))
+    const shared = shareTestedValue(failing)
+    expect(readLink(encodeShortLink(shared, lab), [lab])).toMatchObject({ errors: [], shared })
+  })
+
+  test('its trials are rid of the fault that Play’s slider and button set', () => {
+    const [fault = ''] = lab.presets.find(({ key }) => key === 'play')?.fault ?? []
+    const faults = [lab.dials[1], ...Object.keys(lab.acts[fault]?.sets ?? {})]
+    const shown = faults.filter((name) => name !== 'patternRate')
+    expect(Object.keys(declared.calm)).toEqual(expect.arrayContaining(shown))
+  })
+
+  test('an imported example starts without a failure, at the values that are assumed for it', async () => {
+    for (const [, settings] of await readExamples(lab)) {
+      const imported = withSettings(scenario, settings)
+      const assumed = assumeMissingValues(lab, declared, imported.params, Object.keys(settings))
+      const run = startRun(lab, withSettings(imported, assumed))
+      run.advance({ time: 15_000, event: Infinity })
+      expect(lab.condition(createRunState(lab, run)).tone).not.toBe('failed')
+    }
+  })
+
+  test.runIf(lab.designSlot)('its reference design gets a limit', () => {
+    const designed = withDesign(lab, scenario, lab.designSlot?.reference ?? '')
+    const results = declared.points.slice(0, 2).map(({ key }) => searchValues({ ...loaded, scenario: designed }, key))
+    expect(results.filter(({ status }) => status === 'unfinished')).toEqual([])
+    expect(results.some(({ holds }) => holds)).toBe(true)
+  })
+})
+
+test('a slow start is decided by the liveness probe’s period and threshold, and not by its unused delay', async () => {
+  const [first] = searchAll(await loadPlay('health-checks', { livePeriod: 10_000, liveFall: 3, readyReads: 'none' }))
+  expect(first).toMatchObject({ key: 'slowStart', holds: { value: 20_000 }, breaks: { value: 30_000 } })
+  expect(first?.decidedBy).toEqual({ livePeriod: 10_000, liveFall: 3 })
+  expect(first?.dependsOn).toEqual({ starting: 'silent' })
+})
+
+test.each([
+  ['a setting', 'rate-limiting', { background: 9 }, [], 'steadyRate', 9],
+  [
+    'a setting where less is worse',
+    'circuit-breaker',
+    { profile: 'hystrix', minimumCalls: 20, arrivalRate: 1 },
+    [],
+    'lowTraffic',
+    1,
+  ],
+  ['an act’s usual argument', 'rate-limiting', {}, [{ at: 1000, do: 'burst' }], 'burst', 25],
+  ['a fault that is in force', 'backpressure', {}, [{ at: 1000, do: 'stop' }], 'stoppedConsumer', 9000],
+])('a run that exceeds a limit by %s has it first', async (_, id, settings, acts, key, exceededBy) => {
+  const loaded = await loadPlay(id, settings)
+  const [first] = searchAll({ ...loaded, scenario: { ...loaded.scenario, acts } }, 10_000)
+  expect(first).toMatchObject({ key, exceededBy })
+})
+
+test('an act that has not happened yet, or that holds, exceeds no limit', async () => {
+  const loaded = await loadPlay('rate-limiting')
+  const acts = [
+    { at: 0, do: 'burst', with: { calls: 12 } },
+    { at: 2000, do: 'burst' },
+  ]
+  expect(searchValues({ ...loaded, scenario: { ...loaded.scenario, acts } }, 'burst', 1000).exceededBy).toBeUndefined()
+})
+
+test('a question that does not suit the settings says why, and has no values', async () => {
+  expect(searchValues(await loadPlay('gossip', { watch: 'off' }), 'loss')).toMatchObject({
+    status: 'inapplicable',
+    reason: 'The failure detector is off, so no node is declared dead.',
+    holds: null,
+    breaks: null,
+  })
+})

@@ -1,0 +1,77 @@
+// Runs the search and single trials to their end, for the tests and the benchmark.
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { ParamValues } from '../../src/contract/param.ts'
+import { PLAY } from '../../src/contract/play.ts'
+import { searchBreakingPoints, toTrialSettings } from '../../src/experiment/breaking-points/search.ts'
+import { planTrial, playTrial } from '../../src/experiment/breaking-points/trial.ts'
+import { loadBreakingPoints } from '../../src/labs/breaking-point-catalog.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+import type { BreakingPointResult } from '../../src/scenario/breaking-points/result.ts'
+import { presetScenario, type Scenario, withSettings } from '../../src/scenario/scenario.ts'
+
+export function finish<Result>(work: Generator<unknown, Result>): Result {
+  for (;;) {
+    const step = work.next()
+    if (step.done) return step.value
+  }
+}
+
+/** Loads a lab with its breaking points, and Play with some settings changed. */
+export async function loadPlay(id: string, settings: ParamValues = {}) {
+  const [lab, declared] = await Promise.all([loadLab(id), loadBreakingPoints(id)])
+  if (!lab || !declared) throw new Error(`${id} has no breaking points`)
+  return { lab, declared, scenario: withSettings(presetScenario(lab, PLAY), settings) }
+}
+
+export type Loaded = Awaited<ReturnType<typeof loadPlay>>
+
+export const searchAll = ({ declared, lab, scenario }: Loaded, time = 0): readonly BreakingPointResult[] =>
+  finish(searchBreakingPoints(lab, declared, scenario, time))
+
+/** Searches only the breaking point with this key, and skips the tests of which settings decide it. */
+export function searchValues(loaded: Loaded, key: string, time = 0): BreakingPointResult {
+  const points = loaded.declared.points
+    .filter((point) => point.key === key)
+    .map((point) => ({ ...point, settings: [], circumstances: [] }))
+  const [result] = searchAll({ ...loaded, declared: { ...loaded.declared, points } }, time)
+  if (!result) throw new Error(`${loaded.lab.id} has no breaking point ${key}`)
+  return result
+}
+
+/** The search uses only the first few dozen trials. */
+const FIRST_UNSEEN_TRIAL = 1000
+
+/** Counts how many of some trials that the search did not use have the outcome that a result claims for each value. */
+export function countConfirming({ declared, lab, scenario }: Loaded, result: BreakingPointResult, trials: number) {
+  const point = declared.points.find(({ key }) => key === result.key)
+  if (!point) throw new Error(`${lab.id} has no breaking point ${result.key}`)
+  const params = toTrialSettings(lab, declared, scenario, 0)
+  const count = (value: number, wanted: string): number =>
+    Array.from({ length: trials }, (_, index) => planTrial(lab, point, params, value, FIRST_UNSEEN_TRIAL + index))
+      .map((trial) => finish(playTrial(lab, trial, { steps: Number.MAX_SAFE_INTEGER })))
+      .filter(({ outcome }) => outcome === wanted).length
+  return [
+    ...(result.holds ? [count(result.holds.value, 'held')] : []),
+    ...(result.breaks ? [count(result.breaks.value, 'broke')] : []),
+  ]
+}
+
+/** How many times larger one of a result's values is than the other. It is 1 unless there are two. */
+export const widthOf = ({ breaks, holds }: BreakingPointResult): number =>
+  breaks && holds ? Math.max(breaks.value / holds.value, holds.value / breaks.value) : 1
+
+/** Returns the settings of the example of each of a lab's importers that reads a configuration. */
+export async function readExamples(lab: AnyLab): Promise<readonly (readonly [string, Scenario['params']])[]> {
+  const { importers = [] } = await lab.loadTools()
+  const read = importers
+    .filter(({ group }) => group === 'mechanism')
+    .map(async ({ example, key, read: readText }) => {
+      const result = await readText(example)
+      if (!('set' in result)) throw new Error(result.failed)
+      const entries = Object.entries(result.set).flatMap(([name, value]) =>
+        value === undefined ? [] : [[name, value]],
+      )
+      return [key, Object.fromEntries(entries)] as const
+    })
+  return await Promise.all(read)
+}

@@ -1,0 +1,61 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { findBreakingPoints, importConfig, run } from '../../src/api/index.ts'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+
+const config = `limit_req_zone $binary_remote_addr zone=api:10m rate=90r/s;
+server { location / { limit_req zone=api burst=200 nodelay; } }`
+const folder = mkdtempSync(join(tmpdir(), 'breaking-points-'))
+const file = join(folder, 'nginx.conf')
+writeFileSync(file, config)
+afterAll(() => rmSync(folder, { recursive: true }))
+
+const sim = (options: string) => runSimCommand(['--lab', 'rate-limiting', '--import', file, ...options.split(' ')])
+
+test('prints what it assumed, and each value with its link', async () => {
+  const { status, stdout } = await sim('--breaking-points')
+  expect(status).toBe(0)
+  expect(stdout).toContain('Assumed: request rate (40/s). Give your own with --set: background.')
+  expect(stdout).toContain('a burst of up to 200 calls holds. From 250 calls, some are rejected.')
+  expect(stdout).toMatch(/\n {2}Holds up to 90\/s: http\S+\n {2}Breaks from 100\/s: http\S+\n$/)
+})
+
+test('the JSON is what the API returns, and its links replay both outcomes', async () => {
+  const report = JSON.parse((await sim('--breaking-points --json')).stdout)
+  const { settings } = await importConfig({ lab: 'rate-limiting', preset: 'play' }, config)
+  expect(await findBreakingPoints({ lab: 'rate-limiting' }, { imported: settings })).toEqual(report)
+  const [burst] = report.breakingPoints
+  expect(burst).toMatchObject({ key: 'burst', quantity: 'burst.calls', holds: { value: 200 }, breaks: { value: 250 } })
+  expect((await run(burst.holds.link)).probes['runRefused']).toBe(0)
+  expect((await run(burst.breaks.link)).probes['runRefused']).toBe(49)
+})
+
+test('a typed load is not assumed, and a limit that it exceeds comes first with exit status 0', async () => {
+  const { status, stdout } = await sim('--breaking-points --json --set background=150')
+  const { assumed, breakingPoints } = JSON.parse(stdout)
+  expect([status, assumed, breakingPoints[0]]).toEqual([
+    0,
+    {},
+    expect.objectContaining({ key: 'steadyRate', exceededBy: 150 }),
+  ])
+})
+
+test('a search that --within ends says so, with exit status 4', async () => {
+  expect(await sim('--breaking-points --within 0')).toMatchObject({
+    status: 4,
+    stderr: expect.stringContaining('--within ran out'),
+  })
+})
+
+test.each([
+  ['--lab hysteresis', 'hysteresis has no breaking points. These labs have some: circuit-breaker,'],
+  ['--lab system', 'system has no breaking points. The search for a system’s weak points'],
+  ['--lab gossip --seeds 3', '--seeds has no effect on --breaking-points'],
+])('%s is an error', async (options, message) => {
+  expect(await runSimCommand([...options.split(' '), '--breaking-points'])).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining(message),
+  })
+})

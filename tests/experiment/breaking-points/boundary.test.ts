@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { findBoundary, type Outcome } from '../../../src/experiment/breaking-points/boundary.ts'
+import { finish } from '../../breaking-points/search.ts'
+
+const outcomes: Record<string, Outcome> = { h: 'held', b: 'broke', u: 'unclear' }
+
+/** Each word is a value, and each of its letters the outcome of one trial. */
+function search(table: string) {
+  const values = table.split(' ')
+  function* judge(value: number, trial: number) {
+    yield
+    return outcomes[values[value]![trial]!]!
+  }
+  return finish(findBoundary(judge, values.length, 3))
+}
+
+test.each([
+  ['a sharp limit', 'hhh hhh bbb bbb bbb', 1, 2],
+  ['trials that disagree in between', 'hhh hhb hbh bhb bbb', 0, 4],
+  ['a lesser harm in between', 'hhh uuu uub bbb', 0, 3],
+  ['a first value that breaks', 'bbb bbb', undefined, 0],
+  ['a first value that does not always hold', 'hhb bbb', undefined, 1],
+  ['no failure', 'hhh hhh hhh hhh hhh', 4, undefined],
+  ['a failure at only the last value', 'hhh hhh hhh hhh bbb', 3, 4],
+  ['two bands of failure', 'hhh hhh bbb bbb hhh hhh hhh hhh bbb bbb', 1, 2],
+])('finds the values around %s', (_, table, holds, breaks) => {
+  expect(search(table)).toEqual({ holds, breaks })
+})
+
+test('if no value always breaks, it gives the first that failed and the trial that did', () => {
+  expect(search('hhh hhh hhb hbb')).toEqual({ holds: 1, breaks: undefined, sometimes: { value: 2, trial: 2 } })
+})

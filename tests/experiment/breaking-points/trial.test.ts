@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import type { Trial } from '../../../src/contract/breaking-point.ts'
+import { searchBreakingPoints } from '../../../src/experiment/breaking-points/search.ts'
+import { planTrial, playTrial, UnfinishedTrialError } from '../../../src/experiment/breaking-points/trial.ts'
+import { finish, loadPlay } from '../../breaking-points/search.ts'
+
+const { declared, lab, scenario } = await loadPlay('circuit-breaker')
+const [early, late, never] = [{ at: 200 }, { at: 500 }, { at: 5000 }]
+
+const play = (conditions: Partial<Trial>, steps = 1000) =>
+  finish(playTrial(lab, { scenario, until: 1000, failureText: '', ...conditions }, { steps }))
+
+test.each([
+  [{ failure: [never, late] }, 'broke', 500],
+  [{ failure: [never] }, 'held', 1000],
+  [{ success: late }, 'held', 500],
+  [{ success: never }, 'broke', 1000],
+  [{ failure: [late], success: early }, 'held', 200],
+  [{ failure: [early], success: early }, 'broke', 200],
+  [{ failure: [never], harm: early }, 'unclear', 200],
+  [{ failure: [late], harm: early }, 'broke', 500],
+])('a trial with %j has %s at %i', (conditions, outcome, time) => {
+  expect(play(conditions)).toEqual({ outcome, time })
+})
+
+test('a trial has no outcome if it meets neither of two conditions, or exceeds its allowance', () => {
+  expect(() => play({ failure: [never], success: never })).toThrow(UnfinishedTrialError)
+  expect(() => play({ failure: [never] }, 5)).toThrow(UnfinishedTrialError)
+})
+
+test('trials differ in their seed and their timing', () => {
+  const trials = [0, 1, 2].map((index) => planTrial(lab, declared.points[0]!, scenario.params, 1, index).scenario)
+  expect(new Set(trials.map(({ seed }) => seed)).size).toBe(3)
+  expect(new Set(trials.map(({ acts }) => acts[0]?.at)).size).toBe(3)
+})
+
+test('a search that cannot finish says so, and claims nothing', () => {
+  const [result] = finish(searchBreakingPoints(lab, declared, scenario, 0, 2000))
+  expect(result).toMatchObject({ status: 'unfinished', holds: null, breaks: null, decidedBy: {} })
+  expect(result?.reason).toContain('take too long')
+})
+
+test('a search reports its results one by one, and yields in between', () => {
+  const updates = [...searchBreakingPoints(lab, declared, scenario, 0)].map(({ done, results }) => [
+    done,
+    results.length,
+  ])
+  expect([...new Set(updates.map(String))]).toEqual(['0,0', '1,1', '2,2'])
+})

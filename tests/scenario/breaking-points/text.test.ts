@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest'
+import { assumeMissingValues } from '../../../src/scenario/breaking-points/assumptions.ts'
+import { type BreakingPointResult, sortBreakingPoints } from '../../../src/scenario/breaking-points/result.ts'
+import { describeAssumed, describeBreakingPoint } from '../../../src/scenario/breaking-points/text.ts'
+import { loadPlay } from '../../breaking-points/search.ts'
+
+const { lab, scenario } = await loadPlay('circuit-breaker')
+const at = (value: number) => ({ value, scenario, time: 0 })
+const found: BreakingPointResult = {
+  key: 'load',
+  question: 'How high?',
+  subject: 'A load of',
+  failure: 'calls fail',
+  quantity: { kind: 'setting', key: 'arrivalRate' },
+  unit: '/s',
+  status: 'searched',
+  range: [1, 100],
+  holds: at(20),
+  breaks: at(30),
+  breaksSometimes: null,
+  decidedBy: {},
+  dependsOn: {},
+}
+
+test.each<[Partial<BreakingPointResult>, string]>([
+  [{}, 'A load of up to 20/s holds. From 30/s, calls fail.'],
+  [{ unit: '', noun: 'items' }, 'A load of up to 20 items holds. From 30 items, calls fail.'],
+  [{ subject: 'Load', range: [100, 1], breaks: at(10) }, 'Load down to 20/s holds. At 10/s or less, calls fail.'],
+  [{ breaks: null }, 'A load of up to 20/s holds, and the search went no further.'],
+  [{ holds: null }, 'No tested value always holds. From 30/s, calls fail.'],
+  [{ breaks: null, breaksSometimes: at(25) }, 'A load of up to 20/s holds. From 25/s, calls fail in some trials.'],
+  [{ status: 'inapplicable', reason: 'It is off.', holds: null, breaks: null }, 'It is off.'],
+])('words the verdict %#', (changes, verdict) => {
+  expect(describeBreakingPoint(lab, { ...found, ...changes }).verdict).toBe(verdict)
+})
+
+test('names the deciding settings, and calls only an assumed value so', () => {
+  const details = { decidedBy: { minimumCalls: 5 }, dependsOn: { arrivalRate: 5, serviceTime: 400 }, exceededBy: 45 }
+  expect(describeBreakingPoint(lab, { ...found, ...details }, ['arrivalRate'])).toMatchObject({
+    holdsLabel: 'Holds up to 20/s',
+    breaksLabel: 'Breaks from 30/s',
+    exceeded: 'Your run is beyond this limit, at 45/s.',
+    decidedBy: 'It is decided by minimum calls.',
+    dependsOn: 'This is for the assumed arrival rate of 5/s and the service time of 400 ms.',
+  })
+  expect(describeAssumed(lab, { arrivalRate: 5 })).toBe('Assumed: arrival rate (5/s).')
+  expect(describeAssumed(lab, {})).toBe('')
+})
+
+test('sorts an exceeded limit first, then those of changed settings, and last those without a result', () => {
+  const ordered: BreakingPointResult[] = [
+    { ...found, exceededBy: 45 },
+    { ...found, decidedBy: { minimumCalls: 20 } },
+    { ...found, decidedBy: { minimumCalls: 5 } },
+    { ...found, breaks: null },
+    { ...found, status: 'inapplicable', holds: null, breaks: null },
+  ]
+  expect(sortBreakingPoints(ordered.toReversed(), { minimumCalls: 5 })).toEqual(ordered)
+})
+
+test.each([
+  ['rate-limiting', { refill: 90, capacity: 200 }, { background: 40 }],
+  ['rate-limiting', { refill: 90, background: 7 }, {}],
+  ['circuit-breaker', { callTimeout: 100 }, { arrivalRate: 5, serviceTime: 30 }],
+  ['deployment-controller', { replicas: 1, strategy: 'recreate' }, { arrivalRate: 7, capacity: 25, startUp: 5000 }],
+  ['cascading-timeouts', { callTimeout: 400 }, { patience: 5000, serviceTime: 100, arrivalRate: 10 }],
+])('sizes what an import into %s of %j did not give', async (id, given, assumed) => {
+  const loaded = await loadPlay(id, given)
+  expect(assumeMissingValues(loaded.lab, loaded.declared, loaded.scenario.params, Object.keys(given))).toEqual(assumed)
+})
