@@ -34,6 +34,8 @@ export interface Wording {
   readonly title: string
   /** What happened, its recorded reason, and what that means for callers, in at most 25 words and three numbers. */
   readonly text: string
+  /** Replaces a `text` that is too long, such as one that quotes a reason of unknown length. */
+  readonly briefText?: string
   /** Replaces the rule's `object`. */
   readonly object?: string | undefined
 }

@@ -53,12 +53,16 @@ export const listFigures = ({ play }: AnyLab): readonly NamedFigure[] =>
 export const listWeighedFigures = (lab: AnyLab): readonly NamedFigure[] =>
   listFigures(lab).filter(([, { isOfLatest }]) => !isOfLatest)
 
+/** The key under which a shortfall's failures are read. They leave out the requests that are still waiting. */
+const toFailuresKey = (key: string): string => `${key}.failures`
+
 /** Reads the lab's figures. A duration that has no value yet, such as the time to detect a crash, counts as 0. */
 export const readFigures = (lab: AnyLab, world: unknown, params: ParamValues, now: number): Numbers =>
   Object.fromEntries(
-    listFigures(lab).map(([key, { read, unit }]) => {
+    listFigures(lab).flatMap(([key, { failures, read, unit }]) => {
       const value = read(world, params, now)
-      return [key, unit ? value || 0 : value]
+      const own = [key, unit ? value || 0 : value] as const
+      return failures ? [own, [toFailuresKey(key), failures.read(world, params, now)] as const] : [own]
     }),
   )
 
@@ -98,9 +102,21 @@ export function listMeasures(lab: AnyLab, effect: Effect, actual: Amounts): read
 export const prefer = <Item>(items: readonly Item[], test: (item: Item) => boolean): readonly Item[] =>
   items.some(test) ? items.filter(test) : items
 
+/** A difference between a run and a replay. */
+export interface ReplayDifference extends Difference {
+  /** For a shortfall, the same difference in failures alone, if they make up most of it. */
+  readonly inFailures?: Difference | undefined
+}
+
 /** Lists the figures in which two runs differ by more than chance. */
-export const compare = (figures: readonly NamedFigure[], own: Numbers, other: Numbers): readonly Difference[] =>
-  listDifferences(Object.fromEntries(figures), [{ figures: own }], [{ figures: other }])
+export const compare = (figures: readonly NamedFigure[], own: Numbers, other: Numbers): readonly ReplayDifference[] =>
+  listDifferences(Object.fromEntries(figures), [{ figures: own }], [{ figures: other }]).map((difference) => {
+    const { figure, gap, isBetter, key } = difference
+    const failures = figure.failures ? { [toFailuresKey(key)]: figure.failures } : {}
+    const [found] = listDifferences(failures, [{ figures: own }], [{ figures: other }])
+    const isMost = found?.isBetter === isBetter && found.gap >= MAJORITY * gap
+    return isMost ? { ...difference, inFailures: { ...found, key } } : difference
+  })
 
 /** Returns the share of a run's effect that another run lacks. An unfinished replay proves nothing. */
 export function findRemovedShare(measure: Measure, run: Amounts | undefined, other: Amounts | undefined): number {

@@ -3,6 +3,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { Numbers } from '../contract/run-state.ts'
+import { findSelector } from '../contract/timeline.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { Intervention, Position } from '../sim/model.ts'
 import type { AnySeekableRun } from '../sim/seekable-run.ts'
@@ -10,6 +11,7 @@ import type { AnySimulation } from '../sim/simulation.ts'
 import { type ActHistory, countActs } from './act-history.ts'
 import { readCaption } from './caption.ts'
 import { type Amounts, type Effect, OCCURRENCES, readFigures } from './effect.ts'
+import { followTotals } from './strategy-totals.ts'
 import { copyAt } from './transition-search.ts'
 
 /** All replays for one question share about this many events, which keeps the answer within a second. */
@@ -73,14 +75,18 @@ export function* replayWithout(
   const from = yield* advance(pilot, (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))
   const until = yield* advance(pilot, position.time + PERIOD.after * playSpeedOf(lab), Math.floor(reach / 2))
 
+  // A replay must see each change of strategy, to count only what happened under it.
+  const selector = findSelector(lab) ?? ''
+  const firstSwitch =
+    history.events.find((event, act) => event > earliest && run.acts[act]?.set?.[selector]) ?? Infinity
   const measured = new Map<string, ReplayResult>()
   for (const [key, removal] of distinct) {
     const firstChange = removal.held ? 0 : (history.events[Math.min(...removal.acts)] ?? Infinity)
-    const copy = yield* copyAt(run, Math.max(earliest, Math.min(firstChange - 1, from.event)), budget)
-    const plan = planWithout(inspected, removal, copy, position)
-    copy.plan(plan)
+    const copy = yield* copyAt(run, Math.max(earliest, Math.min(firstChange - 1, firstSwitch - 1, from.event)), budget)
+    copy.plan(planWithout(inspected, removal, copy, position))
+    const readTotals = followTotals(lab, copy)
     const read = (): Numbers => ({
-      ...readFigures(lab, copy.world, { ...(copy.params as ParamValues), ...findFinalStrategy(lab, plan) }, copy.now),
+      ...readTotals(),
       [OCCURRENCES]: copy.tally.counts[part] ?? 0,
     })
     if (from.event > 0) yield* advance(copy, from.time)

@@ -61,6 +61,17 @@ function markPending({ run: { simulation } }: RecordedRun, harm: Harm): Harm {
   return isPending ? { ...harm, figure: { ...harm.figure, shortfallText: pendingText } } : harm
 }
 
+/**
+ * Once the run is calm, the requests that still wait are only in flight. So the answer counts failures, as the chapters
+ * do: `8 requests failed` instead of `10 requests failed or were still waiting`.
+ */
+function countOnlyFailures(causes: Causes): Causes {
+  const narrow = <Each extends Harm>(each: Each): Each => ({ ...each, ...each.inFailures })
+  const narrowed = { ...causes, harm: causes.harm && narrow(causes.harm) }
+  if (narrowed.kind === 'second') return { ...narrowed, added: narrow(narrowed.added) }
+  return narrowed.kind === 'fix' ? { ...narrowed, differences: narrowed.differences.map(narrow) } : narrowed
+}
+
 /** Qualifies a fix that gained nothing, because it came only after the harm had stopped. */
 function markLateFix({ history }: RecordedRun, causes: Causes, harm: HarmCourse | undefined, helpful: string): string {
   if (causes.kind !== 'fix' || causes.differences.length > 0 || !harm?.stopped) return helpful
@@ -88,7 +99,7 @@ function areLongOver({ lab, run }: RecordedRun, { causes, episodes }: Finding): 
   return causes.kind === 'plain' && named.length > 0 && named.every(isOver)
 }
 
-/** Words the actions that replays have tested. */
+/** Returns the sentences that name the actions behind the harm, such as `You pressed “Take backend down”.` */
 function tellTestedActions(
   recorded: RecordedRun,
   { causes, episodes }: Finding,
@@ -209,7 +220,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const outline: Partial<IncidentOutline> = question.caption ? outlineIncident(recorded, run.simulation.now) : {}
   const setting = yield* findFurtherSetting(recorded, causes, outline)
   const move = tellEvent(lab, finding, question.step)
-  const told = tellTestedActions(recorded, finding, outline.harm, query)
+  const counted = question.caption && isCalm(question.caption) ? countOnlyFailures(causes) : causes
+  const told = tellTestedActions(recorded, { ...finding, causes: counted }, outline.harm, query)
   const reasons = yield* tellReasons(recorded, finding, question, move)
   const isPast = question.caption && reasons.rule && areLongOver(recorded, finding)
   const account = composeAnswer({

@@ -1,5 +1,6 @@
 // Sentences that a release got wrong, each in the run in which it was reported.
 import { expect, test } from 'vitest'
+import { readingTime } from '../../src/base/reading-time.ts'
 import '../load-on-demand.ts'
 import { askBeats, askLastBeat, openLink, playForBeats } from './ask-beats.ts'
 
@@ -51,7 +52,7 @@ test('a backend that was repaired long ago is not said to keep its traffic', asy
 test('instances that were launched are not said to cover a load beyond their capacity', async () => {
   const { caption, story, why } = await tell('autoscaling/play?policy=tracking&acts=30000:rate=3000&at=70000')
   expect(caption).toContain('the policy waits for its recently launched instances')
-  expect(story).toMatch(/Capacity is short\. It needs 12 instances and has 5/)
+  expect(story).toMatch(/Capacity is short\. The policy waits/)
   expect(`${caption} ${story} ${why}`).not.toContain('cover')
 })
 
@@ -72,4 +73,103 @@ test('ejections for several reasons are not all put down to one', async () => {
     'api-gateway/play?arrivalRate=0.8&openWait=30000&openWaitLongest=60000&acts=3000:break;20000:flaky=1&at=40000',
   )
   expect(caption).toContain('partly because of server errors')
+})
+
+test.each<[string, string, Partial<Record<'caption' | 'story' | 'why', RegExp>>, RegExp?]>([
+  [
+    'a call is not said to be cancelled while cancellation is off',
+    'cascading-timeouts/play?acts=3100:cancels=false;7400:stop;14900:start&at=25000',
+    { story: /drops it unstarted, because it failed the deadline check/ },
+    /A cancellation told/,
+  ],
+  [
+    'a calm run’s Why counts the failures of its chapters, and no request in flight',
+    'cascading-timeouts/play?acts=3100:cancels=false;7400:stop;14900:start&at=25000',
+    {
+      story: /7 requests have failed.*1 request has failed/s,
+      why: /that helped: 8 requests failed or were rejected instead of/,
+    },
+  ],
+  [
+    'work that outlasts the timeout is not called overload',
+    'cascading-timeouts/play?acts=4000:arrivalRate=7;8000:callTimeout=400&at=20000',
+    { story: /request failed\. The work at C takes longer than the timeout/ },
+  ],
+  [
+    'no probe is said to route traffic while readiness is off',
+    'health-checks/play?acts=4000:readyReads=none;9000:dbDown;20000:heal&at=40000',
+    { why: /Without a readiness probe/ },
+    /enough probes/,
+  ],
+  [
+    'Why adds up the rejections of each strategy while it was shown',
+    'rate-limiting/play?acts=2500:background=12;8000:focus=slidingLog&at=15000',
+    { story: /33 calls have been rejected.*54 calls have been rejected/s, why: /87 calls were rejected/ },
+  ],
+  [
+    'a chapter says why the autoscaler did nothing',
+    'autoscaling/play?acts=20000:policy=tracking;50000:rate=1000;100000:surge&at=240000',
+    { story: /traffic surge.*the policy waits/s, why: /the policy waits/ },
+  ],
+  [
+    'a count that exceeds the first scale-up is explained',
+    'autoscaling/play?acts=67000:surge&at=340000',
+    { story: /from 3 to 5.*After 2 scale-ups.*With 7 serving/s },
+    /cannot read higher|at most 100%/,
+  ],
+  [
+    'an HPA’s small steps are put down to the CPU’s limit',
+    'autoscaling/play?policy=hpa&maxInstances=24&hpaCpu=0.5&acts=60000:rate=3000&at=400000',
+    { story: /CPU cannot read higher/, why: /at most 100%, so a target of 50% can only double/ },
+  ],
+  [
+    'one scale-up after a zone failure does not bring back earlier flapping',
+    'autoscaling/play?acts=140000:rate=1500;390000:lower=0.75;630000:lower=0.35;728000:outage&at=750000',
+    { caption: /scaled up/ },
+  ],
+  [
+    'a count at its maximum is not said to be corrected',
+    'oscillation/play?most=105&acts=8000:more&at=70000',
+    { story: /maximum is 105, so scaling cannot end the shortage/ },
+    /corrects what is left/,
+  ],
+  [
+    'a window that is too small never opens the breaker',
+    'circuit-breaker/play?profile=hystrix&minimumCalls=20&arrivalRate=1&acts=15000:kill&at=120000',
+    { caption: /never opens/, story: /holds only 10 at this load, so it never opens/, why: /never has the 20 results/ },
+    /more (results|calls)/,
+  ],
+  [
+    'chance can still fill such a window',
+    'circuit-breaker/play?profile=hystrix&minimumCalls=20&arrivalRate=1&arrivals=poisson&acts=15000:kill&at=60000',
+    { story: /opens late or never/, why: /rarely has/ },
+  ],
+  [
+    'a window that is large enough only needs more results',
+    'circuit-breaker/play?profile=hystrix&minimumCalls=20&arrivalRate=2&acts=1000:kill&at=6000',
+    { story: /more results/ },
+    /never/,
+  ],
+  [
+    'restarts that never end are told as such',
+    'health-checks/play?livePeriod=10000&liveFall=3&startTime=45000&acts=8000:hang&at=400000',
+    { story: /the restarts never end/, why: /the restarts never end/ },
+  ],
+  [
+    'requests to stopped pods are put down to the pre-stop delay',
+    'deployment-controller/play?replicas=8&strategy=rolling&endpointLag=3000&at=240000',
+    { story: /needs 3 s to remove/, why: /“Pre-stop delay” is shorter than the endpoint removal lag/ },
+    /canary/i,
+  ],
+])('%s', async (_, address, expected, wrong) => {
+  const told = await tell(address)
+  expect(told).toMatchObject(
+    Object.fromEntries(Object.entries(expected).map(([key, text]) => [key, expect.stringMatching(text)])),
+  )
+  if (wrong) expect(`${told.caption} ${told.story} ${told.why}`).not.toMatch(wrong)
+})
+
+test('the caption of an outage can be read before the breaker’s response replaces it', async () => {
+  const { caption } = await tell('circuit-breaker/play?acts=4000:kill&at=4500')
+  expect([caption.includes('went **down**'), readingTime(caption) <= 2300]).toEqual([true, true])
 })

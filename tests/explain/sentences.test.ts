@@ -200,7 +200,7 @@ test.each([
     'a breaker whose window never fills says so',
     'circuit-breaker',
     'profile=resilience4j&window=time&windowTime=300000&minimumCalls=100&arrivalRate=0.167&acts=300000:kill&at=900000',
-    /needs 50 more results before it may open/,
+    /holds only 50 at this load, so it never opens/,
   ],
   [
     'lasting message loss is told from the start to the end',

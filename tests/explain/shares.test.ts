@@ -83,8 +83,8 @@ test.each([
   [
     'weighs flapping by the flaps',
     'autoscaling',
-    '95100:upper=0.37;195400:upper=0.8;248800:rate=2350;305500:crashRate=530;398800:crashRate=0',
-    457_900,
+    '95100:upper=0.37;195400:upper=0.8;248800:rate=2350',
+    300_000,
     /Scale-up threshold.*flapped/,
   ],
   [

@@ -25,7 +25,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'circuit-breaker',
     'play?acts=3000:kill&at=4200',
     {
-      caption: /down\*\*, so calls began to wait/,
+      caption: /down\*\*, so calls had to wait/,
       why: /times out, after 1\.5 s.*backend was down/,
       never: /succeeded/,
     },
@@ -106,7 +106,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'cascading-timeouts',
     'play?acts=7100:arrivalRate=100;9200:arrivalRate=2&at=17700',
     {
-      why: /^[^“]*Earlier, you raised “Arrival rate” to 100\/s for 2\.1 s.*\d+ requests failed or were still waiting\./,
+      why: /^[^“]*Earlier, you raised “Arrival rate” to 100\/s for 2\.1 s.*\d+ requests failed or were rejected\./,
       never: /more requests/,
     },
   ],

@@ -10,6 +10,7 @@ import { createRunState } from '../../experiment/run-state.ts'
 import { deepCopy } from '../../sim/copy.ts'
 import type { Position } from '../../sim/model.ts'
 import type { AnySimulation } from '../../sim/simulation.ts'
+import { fitsBeat } from '../beats/action-beat.ts'
 import { readCaption, readCondition } from '../caption.ts'
 import type { Inspected } from '../replays.ts'
 import type { Beat } from '../types.ts'
@@ -172,11 +173,15 @@ export class RuleObserver {
     }
   }
 
-  #place(run: ConditionInstant, { object, text, title }: Wording, subject: Subject): Omit<Beat, 'role' | 'tone'> {
+  #place(
+    run: ConditionInstant,
+    { briefText, object, text, title }: Wording,
+    subject: Subject,
+  ): Omit<Beat, 'role' | 'tone'> {
     return {
       position: { time: run.now, event: this.#copy.number },
       title,
-      text,
+      text: fitsBeat(text) ? text : (briefText ?? text),
       object: object ?? subject.object ?? this.#narration.object,
       row: findRow(this.#lab, run.params, subject.row ?? 'result'),
     }

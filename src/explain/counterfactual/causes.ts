@@ -1,9 +1,9 @@
 import type { Cause } from '../../contract/account.ts'
-import type { Difference } from '../../contract/display/differences.ts'
 import type { ControlUses } from '../act-history.ts'
+import type { ReplayDifference } from '../effect.ts'
 
 /** How much worse the run has done so far than a replay without some acts. */
-export interface Harm extends Difference {
+export interface Harm extends ReplayDifference {
   /** Another action that caused much of this harm. `isLarger` means clearly more than the named action caused. */
   readonly contributor?: { readonly uses: ControlUses; readonly isLarger: boolean }
 }
@@ -43,7 +43,7 @@ interface Fix {
   readonly kind: 'fix'
   readonly uses: ControlUses
   /** What it has saved so far, and then its price, if any. */
-  readonly differences: readonly Difference[]
+  readonly differences: readonly ReplayDifference[]
 }
 
 /** What replays have confirmed about an effect: its culprits, and at most one more finding. */

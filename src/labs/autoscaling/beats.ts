@@ -1,4 +1,11 @@
-import { formatCount, formatDuration, formatPercent, formatRoundedDuration, pluralize } from '../../base/units.ts'
+import {
+  capitalize,
+  formatCount,
+  formatDuration,
+  formatPercent,
+  formatRoundedDuration,
+  pluralize,
+} from '../../base/units.ts'
 import {
   createBeatRules,
   describeTotal,
@@ -8,8 +15,9 @@ import {
   type Wording,
 } from '../../contract/beats.ts'
 import { capacityOf, flapping, frozen, noMetrics, readService, type ScalingCondition } from './captions/index.ts'
+import { describeObstacle, describeSaturation } from './captions/obstacles.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { lastDecision } from './model/decision-log.ts'
+import { lastDecision, listScaleUps } from './model/decision-log.ts'
 import type { ScalingWorld } from './model/world.ts'
 import { overdue } from './overdue.ts'
 import type { params } from './params/index.ts'
@@ -37,6 +45,19 @@ function describeReading({ params: { policy }, world }: Run, isUp: boolean): str
   return `The metrics called for ${isUp ? 'more' : 'less'} capacity`
 }
 
+/** Gives the reason why requests fail, and what keeps the autoscaler from ending that. */
+function tellFailures(run: Run): Wording {
+  const isRefused = run.world.traffic.refused > run.before.traffic.refused
+  const title = 'Requests failed.'
+  const failures = `Requests **fail**, because ${isRefused ? 'the queue is full' : 'they wait so long that users give up'}.`
+  if (!readService(run).isShort) return { title, text: failures }
+  return {
+    title,
+    text: `${failures} Capacity is short, and ${describeObstacle(run)}.`,
+    briefText: `${failures} There are too few running instances.`,
+  }
+}
+
 const onScaling = (isUp: boolean) =>
   onEvent(
     [machine.exceeds, machine.underuses, hpa.applies],
@@ -47,12 +68,13 @@ const onScaling = (isUp: boolean) =>
       const { ready, warming } = readService(run)
       const delay =
         ready + warming < current ? 'Both counts include instances that are starting.' : 'New ones take time to start.'
+      const further = describeSaturation(run) ? 'CPU cannot read higher, which limits each step.' : delay
       return (
         (isUp ? desired > current : desired < current) && {
           title: `The autoscaler scaled ${direction}.`,
           text:
             `${describeReading(run, isUp)}, so the autoscaler **scaled ${direction}** from ${current} to ` +
-            `${formatCount(desired, 'instances')}. ${isUp ? delay : 'That saves money.'}`,
+            `${formatCount(desired, 'instances')}. ${isUp ? further : 'That saves money.'}`,
         }
       )
     },
@@ -89,7 +111,7 @@ const tellBlindness = tellFleet(
 const tellEnough = tellFleet('Capacity covers the load.', 'Capacity is **enough** for the present load')
 
 /** Gives the setting that blocks scaling, or else the size of the fleet. */
-function describeShortage(run: Run): string {
+function describeShortage(run: Run, obstacle?: string): string {
   const { cooldown, state } = run.world.autoscaler.scaler
   const { offered, ready, starting, warming } = readService(run)
   if (ready + warming >= run.params.maxInstances) return `${describeFleet(run)}, the maximum`
@@ -99,7 +121,8 @@ function describeShortage(run: Run): string {
   const needed = Math.ceil(offered / capacityOf(1, run.params))
   const gap = `It needs ${formatCount(needed, 'instances')} and has ${ready + warming}`
   if (run.params.crashRate > 0 && run.since(decision.crashes) > 1) return `${gap}, and crashes continue`
-  return starting > 0 ? `${gap}, because scaling takes time` : gap
+  if (starting > 0) return `${gap}, because scaling takes time`
+  return obstacle ? capitalize(obstacle) : gap
 }
 
 const outcomes: Outcomes<typeof params, ScalingWorld, ScalingCondition> = {
@@ -109,7 +132,8 @@ const outcomes: Outcomes<typeof params, ScalingWorld, ScalingCondition> = {
     isShort
       ? {
           title: 'The service has not caught up.',
-          text: `Capacity is **short**. ${describeShortage(run)}. ${describeLosses(run)}`,
+          text: `Capacity is **short**. ${describeShortage(run, describeObstacle(run))}. ${describeLosses(run)}`,
+          briefText: `Capacity is **short**. ${describeShortage(run)}. ${describeLosses(run)}`,
           object: 'instances',
         }
       : tellFleet('Requests are still queued.', 'Earlier requests are **still queued**')({}, run),
@@ -193,20 +217,7 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
     }),
     rules: [
       onScaling(true),
-      onState(
-        { role: 'harm', object: 'failed' },
-        (run) =>
-          isFailing(run) && {
-            title: 'Requests failed.',
-            text:
-              'Requests **fail**, ' +
-              'because ' +
-              (run.world.traffic.refused > run.before.traffic.refused
-                ? 'the queue is full'
-                : 'they wait so long that users give up') +
-              (readService(run).isShort ? '. There are too few running instances.' : '.'),
-          },
-      ),
+      onState({ role: 'harm', object: 'failed' }, (run) => isFailing(run) && tellFailures(run)),
       onState({ key: 'queue', role: 'harm', object: 'instances' }, (run) => {
         const { isLate, isShort, ready, warming } = readService(run)
         const cause =
@@ -250,15 +261,17 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
           },
       ),
       onState({ role: 'recovery', object: 'instances' }, (run) => {
+        if (!hasCaughtUp(run)) return false
         const { isLate, ready, warming } = readService(run)
-        return (
-          hasCaughtUp(run) && {
-            title: 'More instances began to serve.',
-            text:
-              `New instances became **ready**. With ${ready + warming} serving, the capacity covers the load again` +
-              (isLate ? ', but the queue has yet to drain.' : '.'),
-          }
-        )
+        // A chapter tells only its first scale-up, whose count can be lower.
+        const steps = listScaleUps(run.world.decisionLog, run.start).length
+        return {
+          title: 'More instances began to serve.',
+          text:
+            `${steps > 1 ? `After ${steps} scale-ups, new` : 'New'} instances became **ready**. ` +
+            `With ${ready + warming} serving, the capacity covers the load again` +
+            (isLate ? ', but the queue has yet to drain.' : '.'),
+        }
       }),
       onState({ role: 'recovery', object: 'users' }, (run) => {
         const { until } = run.world.surge

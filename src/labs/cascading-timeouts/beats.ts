@@ -7,7 +7,7 @@ import {
   type Outcomes,
   type Wording,
 } from '../../contract/beats.ts'
-import { type ChainCondition, isMostlyWasted } from './captions/index.ts'
+import { type ChainCondition, erring, isMostlyWasted, tooSlow } from './captions/index.ts'
 import { serviceCapacity } from './charts.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { ChainWorld } from './model/world.ts'
@@ -27,6 +27,32 @@ const tellExcess = ({ params: values }: Pick<Run, 'params'>): string =>
   values.arrivalRate <= serviceCapacity({ ...values, slowShare: 0 }) && values.slowShare > 0
     ? 'Slow calls leave C too few workers'
     : 'More requests arrive than C can serve'
+
+/** Gives the reason for a failed request, in the order in which the lab's condition decides it. */
+function describeFailure(run: Run): string {
+  const { arrivalRate, service } = run.params
+  if (run.shows(erring)) return 'C returns errors, and every service in the chain depends on the next'
+  if (run.shows(tooSlow)) return 'The work at C takes longer than the timeout allows'
+  const isOverloaded = service !== 'stopped' && arrivalRate > serviceCapacity(run.params)
+  return isOverloaded ? tellExcess(run) : 'Every service in the chain depends on the next'
+}
+
+/** Tells why a service dropped an abandoned call. The arrow also fires if the call fails the check before its start. */
+function tellDrop(run: Run): Wording {
+  const { code, rules, stats } = run.world
+  if (rules.cancels && stats.deadlineRejectedAt !== run.now)
+    return {
+      title: 'The abandoned call was cancelled.',
+      text:
+        `A **cancellation** told ${nameOf(run)} that the caller had given up. ` +
+        'It drops the call, and spends no more time on it.',
+    }
+  const reason = stats.deadlineRejectedAt === run.now && !code ? ', because it failed the deadline check' : ''
+  return {
+    title: 'An abandoned call was dropped.',
+    text: `A caller had given up on a queued call. ${nameOf(run)} **drops** it unstarted${reason}.`,
+  }
+}
 
 /** Adds the user requests that the incident has cost. */
 function withLosses(run: Run, title: string, text: string): Wording {
@@ -118,14 +144,10 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
     rules: [
       onState(
         { role: 'harm', object: 'users' },
-        ({ before, params: values, world }) =>
-          countUnserved(world) > countUnserved(before) && {
+        (run) =>
+          countUnserved(run.world) > countUnserved(run.before) && {
             title: 'The failure reached a user.',
-            text:
-              'No attempt succeeded, so **a user’s request failed**. ' +
-              (values.service !== 'stopped' && values.arrivalRate > serviceCapacity(values)
-                ? `${tellExcess({ params: values })}.`
-                : 'Every service in the chain depends on the next.'),
+            text: `No attempt succeeded, so **a user’s request failed**. ${describeFailure(run)}.`,
           },
       ),
       onEvent(
@@ -138,12 +160,7 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
             `${nameOf(run)} when a caller **timed out** and stopped waiting. Nobody needs its result any more.`,
         }),
       ),
-      onEvent([call.cancelled], { role: 'response' }, (_, run) => ({
-        title: 'The abandoned call was cancelled.',
-        text:
-          `A **cancellation** told ${nameOf(run)} that the caller had given up. ` +
-          'It drops the call, and spends no more time on it.',
-      })),
+      onEvent([call.cancelled], { role: 'response' }, (_, run) => tellDrop(run)),
       onState(
         { role: 'response', object: 'rejected' },
         ({ before, world }) =>

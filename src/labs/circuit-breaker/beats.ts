@@ -8,6 +8,7 @@ import {
   type Wording,
 } from '../../contract/beats.ts'
 import { TIMEOUT } from '../../kits/faults.ts'
+import { describeSmallWindow } from './captions/closed.ts'
 import { type BreakerCondition, overloadCycle } from './captions/index.ts'
 import { probeHangs } from './captions/tripped.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -79,13 +80,18 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerCondition> = {
     title: 'Calls still go to the backend.',
     text: 'The backend is down. The breaker is still **closed**, because it learns of a failure only when a call times out.',
   }),
-  tolerating: ({ isSlow, lacking }) => ({
-    title: isSlow ? 'Some calls were slow.' : 'Some calls failed.',
-    text:
-      `The breaker has counted ${isSlow ? 'slow' : 'failed'} calls, but ` +
-      `${lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : 'too few to open'}. ` +
-      'It is still **closed**.',
-  }),
+  tolerating(progress) {
+    const { isSlow, lacking } = progress
+    const smallWindow = describeSmallWindow(progress)
+    if (smallWindow) return { title: 'The breaker’s window holds too few calls.', text: smallWindow }
+    return {
+      title: isSlow ? 'Some calls were slow.' : 'Some calls failed.',
+      text:
+        `The breaker has counted ${isSlow ? 'slow' : 'failed'} calls, but ` +
+        `${lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : 'too few to open'}. ` +
+        'It is still **closed**.',
+    }
+  },
   overflowing: ({ lock }) => ({
     title: 'Calls overflow their queue.',
     text: `The breaker is closed, but calls are **rejected** because too many wait for ${lock ? 'its lock' : 'a thread'}.`,

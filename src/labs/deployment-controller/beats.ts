@@ -1,4 +1,4 @@
-import { formatCount, formatNumber, formatPercent, type Millis } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../base/units.ts'
 import {
   createBeatRules,
   describeTotal,
@@ -212,9 +212,11 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
             text: 'There are **enough ready pods** to serve the load again.',
           },
       ),
-      onCaption(staleEndpoints, { role: 'harm', object: 'traffic' }, () => ({
+      onCaption(staleEndpoints, { role: 'harm', object: 'traffic' }, ({ endpointLag }) => ({
         title: 'Requests went to stopped pods.',
-        text: 'The load balancer still sends requests to **pods that have stopped**, so those requests fail.',
+        text:
+          `The load balancer needs ${formatDuration(endpointLag)} to remove a pod’s endpoint. ` +
+          'Meanwhile it sends requests to **pods that have stopped**, and those fail.',
       })),
       onEvent([machine.stalls], { role: 'harm' }, () => ({
         title: 'The release stalled.',

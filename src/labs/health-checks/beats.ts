@@ -10,7 +10,8 @@ import {
 import { dependencyNames } from './captions/causes.ts'
 import { describeDependency, type HealthCondition, hanging } from './captions/index.ts'
 import { countAvailable } from './captions/status.ts'
-import { routingProbe } from './captions/why.ts'
+import { findEarlyKill } from './captions/timers.ts'
+import { hasRoutingProbe, routingProbe } from './captions/why.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { Failure } from './model/failure.ts'
 import { isAvailable } from './model/rotation.ts'
@@ -77,13 +78,20 @@ const onRestart = (isDependency: boolean) =>
     )
   })
 
-/** Follows a title with the pods in rotation and the failures. Hanging pods or a broken dependency replace the title. */
+/** Names a fault that probes cannot end: a broken dependency, pods that keep hanging, or a start that is always too slow. */
+function describeLastingFault(run: Run): string | undefined {
+  const kill = findEarlyKill(run, run.world.replicas)
+  if (kill?.isEndless) return `Startup outlasts the ${kill.probe} probe, so the restarts never end.`
+  const hangs = run.shows(hanging) && 'Pods keep hanging, which restarts cannot prevent.'
+  return describeDependency(run)?.text ?? hangs
+}
+
+/** Follows a title with the pods in rotation and the failures. A lasting fault replaces the title. */
 function conclude(run: Run, title: string): Wording {
   const { available, pods } = countAvailable(run.world)
   const failed = countFailed(run.world) - countFailed(run.before)
   const losses = describeTotal(run, failed, 'requests', 'failed')
-  const lead =
-    describeDependency(run)?.text ?? (run.shows(hanging) ? 'Pods keep hanging, which restarts cannot prevent.' : title)
+  const lead = describeLastingFault(run) ?? title
   return {
     title: lead,
     text: `${lead} **${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'is', 'are')} in rotation. ${losses}`,
@@ -169,11 +177,13 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
   },
   mechanism: {
     object: 'pods',
-    purpose: () => ({
+    purpose: (run) => ({
       title: 'Probes test the pods.',
       text:
         'A **probe** is a regular test of a pod’s health. ' +
-        'A pod loses its traffic, or is restarted, only after enough probes fail.',
+        (hasRoutingProbe(run)
+          ? 'A pod loses its traffic, or is restarted, only after enough probes fail.'
+          : 'There is no readiness probe to take a failing pod out of rotation.'),
     }),
     rules: [
       onRestart(true),
@@ -215,16 +225,16 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
               `A request to pod ${hostName(pod.host)} **failed**` +
               `${isOfProbe(pod.requestFailure) ? '' : because(pod.requestFailure)}. ` +
               (isAvailable(world, pod.host)
-                ? run.params.rotationBy === 'readiness' && run.params.readyReads === 'none'
-                  ? 'With no readiness probe, that pod keeps getting traffic.'
-                  : 'That pod still gets traffic.'
+                ? hasRoutingProbe(run)
+                  ? 'That pod still gets traffic.'
+                  : 'With no readiness probe, that pod keeps getting traffic.'
                 : 'The request was sent while that pod still got traffic.'),
           }
         )
       }),
-      onEvent([flow.letsIn], { role: 'recovery' }, ({ replica }) => ({
+      onEvent([flow.letsIn], { role: 'recovery' }, ({ replica }, run) => ({
         title: 'A pod came back.',
-        text: `Pod ${hostName(replica)} passes its probes, so it is **back in rotation** and gets requests again.`,
+        text: `Pod ${hostName(replica)} ${hasRoutingProbe(run) ? 'passes its probes' : 'has no readiness probe to wait for'}, so it is **back in rotation** and gets requests again.`,
         object: hostName(replica),
       })),
       onEvent([container.starts], { role: 'response', isDetail: true }, ({ container: host }) => ({

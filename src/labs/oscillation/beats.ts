@@ -28,6 +28,19 @@ const unlessBlind = (run: Run, wording: Wording): Wording | false => !run.params
 /** Whether the controller has repeated a correction, and still acts on old metrics without compensating for them. */
 const isLate = (run: Run): boolean => hasRepeated(run) && run.world.acted.age > 0 && run.params.cure !== 'remembers'
 
+/** Whether the load needs more instances than the maximum, at which the count has stopped. */
+const isCapped = (run: Run): boolean => run.world.ready >= run.params.most && neededBy(run) > run.params.most
+
+/** Says what follows a correction. */
+function describeNextStep(run: Run): string {
+  const { cure, delay, most } = run.params
+  if (neededBy(run) > most) return `It cannot go beyond its maximum of ${most}.`
+  if (delay === 0) return 'It then measures again, and corrects what is left.'
+  return cure === 'remembers'
+    ? 'It counts the adjustments that its delayed metrics do not show yet.'
+    : 'Its metrics are delayed, so it will see the effect late.'
+}
+
 const tellRepeat = (run: Run): string =>
   `Old metrics hid its corrections, so the controller ${run.world.ready < neededBy(run) ? 'removed' : 'added'} too many. `
 
@@ -59,12 +72,20 @@ const outcomes: Outcomes<typeof params, LoopWorld, LoopCondition> = {
   }),
   swinging: tellRange('swung'),
   jittering: tellRange('varied'),
-  adjusting: ({ needed, ready }, run) => ({
-    title: `The service has ${instances(ready)}.`,
-    text:
-      `The service has **${instances(ready)}**, and the load needs ${Math.round(needed)}. ` +
-      `${isLate(run) ? 'Old metrics cause repeated corrections. ' : ''}${describeLosses(run)}`,
-  }),
+  adjusting: ({ needed, ready }, run) =>
+    isCapped(run)
+      ? {
+          title: 'The count is at its maximum.',
+          text:
+            `The load needs ${instances(needed)}, but the **maximum** is ${Math.round(ready)}, ` +
+            `so scaling cannot end the shortage. ${describeLosses(run)}`,
+        }
+      : {
+          title: `The service has ${instances(ready)}.`,
+          text:
+            `The service has **${instances(ready)}**, and the load needs ${Math.round(needed)}. ` +
+            `${isLate(run) ? 'Old metrics cause repeated corrections. ' : ''}${describeLosses(run)}`,
+        },
 }
 
 export const beats: LabBeats<typeof params, LoopWorld> = {
@@ -151,11 +172,7 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
             text:
               `The controller saw ${instances(Math.abs(error))} too ${error > 0 ? 'few' : 'many'}, ` +
               `and **${order > 0 ? 'added' : 'removed'} ${Math.round(Math.abs(order))}**. ` +
-              (run.params.delay > 0 && run.params.cure === 'remembers'
-                ? 'It counts the adjustments that its delayed metrics do not show yet.'
-                : run.params.delay > 0
-                  ? 'Its metrics are delayed, so it will see the effect late.'
-                  : 'It then measures again, and corrects what is left.'),
+              describeNextStep(run),
           }
         )
       }),

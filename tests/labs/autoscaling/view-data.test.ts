@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { lesson } from '../../../src/labs/autoscaling/course/steps.ts'
-import { readSystem } from '../../../src/labs/autoscaling/view/data/system.ts'
+import { createDecisionLog } from '../../../src/labs/autoscaling/model/decision-log.ts'
+import { isFlapping, readSystem } from '../../../src/labs/autoscaling/view/data/system.ts'
 import { describeAutoscaler, describeCapacity } from '../../../src/labs/autoscaling/view/status.ts'
 import { play, playPreset } from './run.ts'
 
@@ -69,4 +70,21 @@ test('instances are not called idle while the meter shows them busy', () => {
   const system = readSystem(run.world, run.params, run.now)
   expect(describeCapacity(system)).toEqual(['idle', 'mostly idle'])
   expect(describeCapacity({ ...system, cpu: 1 })).toBeUndefined()
+})
+
+test.each([
+  ['three reversals', [0, 10, 20], 21, false],
+  ['four', [0, 10, 20, 30], 59, true],
+  ['four, and then a pause as long as they took', [0, 10, 20, 30], 60, false],
+  ['one more after that pause', [0, 10, 20, 30, 60], 61, false],
+  ['one more before it', [0, 10, 20, 30, 59], 61, true],
+  ['four more after it', [0, 10, 20, 30, 60, 70, 80, 90], 91, true],
+  ['four in 15 minutes', [0, 300, 600, 899], 900, true],
+  ['four in more', [0, 300, 600, 899], 901, false],
+  ['one long after a streak that the window cuts', [0, 10, 20, 30, 905], 906, false],
+])('%s count as flapping: %j at %d s, %s', (_, seconds, now, expected) => {
+  const decisionLog = { ...createDecisionLog(), actions: seconds.length }
+  decisionLog.actedAt.set(seconds.map((second) => 1000 * second))
+  decisionLog.reversed.fill(1)
+  expect(isFlapping({ decisionLog }, 1000 * now)).toBe(expected)
 })

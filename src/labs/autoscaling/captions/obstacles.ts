@@ -1,10 +1,10 @@
-import { formatCount, formatDuration, formatPercent, pluralize } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent, pluralize } from '../../../base/units.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
-import { lastDecision } from '../model/decision-log.ts'
+import { lastDecision, listScaleUps } from '../model/decision-log.ts'
 import { describeMetric } from '../model/metric-units.ts'
 import type { ScalingParams } from '../params/index.ts'
 import { type Evaluation, readEvaluation } from './evaluation.ts'
-import type { ScalingRunState } from './index.ts'
+import { capacityOf, readService, type ScalingRunState } from './index.ts'
 
 function describeUpPolicies(settings: ScalingParams): string {
   const { hpaBehavior, hpaUpPercent, hpaUpPeriod, hpaUpPods, hpaUpPodsPeriod, hpaUpSelect } = settings
@@ -34,7 +34,25 @@ function describeReason(last: Evaluation, settings: ScalingParams): string | und
   return why === 'onTheWay' ? 'the policy waits for the effect of the instances that it last added' : undefined
 }
 
-/** Says what keeps capacity from rising, as a clause. */
+/**
+ * Says why a policy that scales in proportion to the CPU needs several steps, if the one under way is too small:
+ * `CPU reads at most 100%, so a target of 50% can only double the count at each step`.
+ */
+export function describeSaturation(run: ScalingRunState): string | undefined {
+  const { params: settings, world } = run
+  const last = listScaleUps(world.decisionLog, world.marks.actionAt).at(-1)
+  if (!last || !['hpa', 'tracking'].includes(settings.policy) || last.measure !== 'cpu') return undefined
+  const { bound, desired, measured, wanted } = last
+  const { offered, ready, warming } = readService(run)
+  const isTooSmall = ready + warming < desired && capacityOf(desired, settings) < offered
+  if (formatPercent(measured) !== formatPercent(settings.burstCpu) || wanted !== desired || !isTooSmall)
+    return undefined
+  const factor = formatNumber(measured / bound)
+  const step = factor === '2' ? 'double the count' : `multiply the count by ${factor}`
+  return `CPU reads at most ${formatPercent(measured)}, so a target of ${formatPercent(bound)} can only ${step} at each step`
+}
+
+/** Says what keeps capacity from rising, as a clause: `2 instances are still starting`. */
 export function describeObstacle({ params: settings, world }: ScalingRunState): string {
   const { pending, starting, warming } = countByPhase(world.fleet)
   const { cooldown, state } = world.autoscaler.scaler

@@ -26,7 +26,7 @@ import { describeCause, describeHpaRule, describeIdleMemory } from './decisions.
 import type { Evaluation } from './evaluation.ts'
 import type { ScalingRunState } from './index.ts'
 import * as captions from './index.ts'
-import { describeObstacle } from './obstacles.ts'
+import { describeObstacle, describeSaturation } from './obstacles.ts'
 
 type ScalingCause = Cause<typeof params>
 
@@ -115,7 +115,8 @@ function blameFlapping({ params: settings }: ScalingRunState): ScalingCause | un
 
 function explainShortage(run: ScalingRunState): Account<typeof params> {
   const { capacity, load } = measureLoad(run)
-  const effect = load > capacity ? describeObstacle(run) : 'earlier requests are still affected'
+  const effect =
+    load > capacity ? (describeSaturation(run) ?? describeObstacle(run)) : 'earlier requests are still affected'
   return {
     causes: [blameCrash(run), ...blameLimits(run)],
     rule: `${describeLoad(run)}, ${load > capacity ? 'and' : 'but'} ${effect}.`,

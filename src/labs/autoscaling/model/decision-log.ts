@@ -115,6 +115,23 @@ export function actionsSince(
   return { actions, reversals }
 }
 
+/** Lists the times of the actions at or after `since` that reversed the previous one, oldest first. */
+export function listReversals({ actedAt, actions, reversed }: DecisionLog, since: Millis): readonly Millis[] {
+  const times: Millis[] = []
+  for (let index = actions - 1; index >= Math.max(0, actions - ACTIONS); index -= 1) {
+    const time = actedAt[index % ACTIONS] ?? -Infinity
+    if (time < since) break
+    if (reversed[index % ACTIONS]) times.unshift(time)
+  }
+  return times
+}
+
+/** Lists the scale-ups at or after `since` that are still in the log, oldest first. */
+export const listScaleUps = (log: DecisionLog, since: Millis): readonly DecisionRecord[] =>
+  Array.from({ length: Math.min(log.total, DECISION_LOG_CAPACITY) }, (_, age) => decisionAt(log, log.total - 1 - age))
+    .filter(({ at, current, desired }) => at >= since && desired > current)
+    .reverse()
+
 /**
  * Whether the last two actions had the same direction, and neither the gap between them nor the time since exceeds
  * `interval`.

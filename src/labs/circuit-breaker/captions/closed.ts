@@ -16,7 +16,7 @@ import {
   joinCaptions,
 } from '../../../contract/caption.ts'
 import type { Numbers, RunState } from '../../../contract/run-state.ts'
-import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
+import { type BreakerConfig, minCallsToTrip } from '../../../engines/circuit-breaker/policy.ts'
 import { measureTripProgress } from '../../../engines/circuit-breaker/statistics.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -41,7 +41,41 @@ export const closed = defineCaption(
 /** `bad` of the `among` results that the breaker evaluates have failed or, if `isSlow`, were slow. */
 type Progress = Numbers<'bad' | 'among' | 'lacking'> &
   Pick<BreakerConfig, 'trip' | 'operator' | 'evaluatedOn'> &
-  Readonly<{ isSlow: boolean; isNear: boolean; tripCount: number; tripRate: number }>
+  Readonly<{ isSlow: boolean; isNear: boolean; tripCount: number; tripRate: number }> &
+  Partial<SmallWindow>
+
+/** A window that holds fewer calls than the breaker needs before it evaluates them. */
+type SmallWindow = {
+  /** How many it holds, on average if it is a time window. */
+  readonly holds: number
+  /** Set unless chance, a peak of the load or retries can still fill it. */
+  readonly isFinal: boolean
+}
+
+function findSmallWindow(
+  { params: values, world: { config } }: BreakerRunState,
+  calls: number,
+): SmallWindow | undefined {
+  const isTimed = config.window === 'time'
+  const holds = isTimed ? (values.arrivalRate * config.windowTime) / 1000 : config.windowCalls
+  const needed = minCallsToTrip(config)
+  if (needed === 1 || holds >= needed) return undefined
+  const isRegular = values.arrivals === 'even' && values.loadShape === 'steady' && values.retryShare === 0
+  // The first and the last arrival of a window can both fall inside it.
+  const most = holds + values.simultaneous
+  // Calls that were sent by hand, or before the load fell, can still fill it.
+  if (isTimed && (holds === 0 || (isRegular && calls > most))) return undefined
+  return { holds: Math.round(holds), isFinal: !isTimed || (isRegular && most < needed) }
+}
+
+/** Returns `The breaker needs 20 calls in its window, which holds only 10 at this load, so it never opens.` */
+export function describeSmallWindow({ among, holds, isFinal, lacking }: Progress): string | undefined {
+  if (holds === undefined || lacking === 0) return undefined
+  return (
+    `The breaker needs ${formatCount(among + lacking, 'calls')} in its window, which holds ` +
+    `${isFinal ? 'only' : 'about'} ${formatNumber(holds)} at this load, so it ${isFinal ? 'never opens' : 'opens late or never'}.`
+  )
+}
 
 function describeProgress(progress: Progress): string {
   const { among, bad, evaluatedOn, isSlow, lacking, operator, trip, tripCount, tripRate } = progress
@@ -53,6 +87,8 @@ function describeProgress(progress: Progress): string {
   const sample =
     among === 1 ? 'The only recorded call' : `${formatNumber(bad)} of the last ${formatNumber(among)} calls`
   const found = `${sample} ${isSlow ? `${pluralize(bad, 'was', 'were')} **slow**` : '**failed**'}`
+  const smallWindow = describeSmallWindow(progress)
+  if (smallWindow) return `${found}. ${smallWindow}`
   if (lacking > 0)
     return (
       `${found}: ${formatNumber(lacking)} more ${pluralize(lacking, 'call is', 'calls are')} ` +
@@ -71,11 +107,7 @@ export const tolerating = defineCaption('tolerating', 'caution', (progress: Prog
 })
 
 export const unanswered = inPast(
-  defineCaption(
-    'unanswered',
-    'caution',
-    () => 'The backend went **down**, so calls began to wait for responses that never come.',
-  ),
+  defineCaption('unanswered', 'caution', () => 'The backend went **down**, so calls had to wait.'),
 )
 
 const overflowing = defineCaption(
@@ -118,7 +150,11 @@ const recovered = inPast(
 )
 
 /** Measures how near the breaker is to tripping, by slow calls if they are closer to their threshold than failures. */
-function measureProgress({ now, world: { breaker, config, history } }: BreakerRunState): Progress {
+function measureProgress(run: BreakerRunState): Progress {
+  const {
+    now,
+    world: { breaker, config, history },
+  } = run
   const measured = measureTripProgress(breaker, config, now)
   const { calls, failures, limit, missing, slow, slowCalls, slowLimit, slowMissing } = measured
   const isSlow = slow > 0 && slow * 3 >= slowLimit && slow / slowLimit > failures / limit
@@ -126,7 +162,8 @@ function measureProgress({ now, world: { breaker, config, history } }: BreakerRu
   const counts = isSlow
     ? { bad: slow, among: slowCalls, lacking: slowMissing, tripCount: slowLimit, tripRate: config.slowRateToOpen }
     : { bad: failures, among: calls, lacking: missing, tripCount: limit, tripRate: config.failureRateToOpen }
-  return { trip: config.trip, operator: config.operator, evaluatedOn: config.evaluatedOn, isSlow, isNear, ...counts }
+  const { evaluatedOn, operator, trip } = config
+  return { trip, operator, evaluatedOn, isSlow, isNear, ...counts, ...findSmallWindow(run, calls) }
 }
 
 function describeClosing(run: BreakerRunState): Caption | undefined {

@@ -168,9 +168,12 @@ export const explanations = [
       'The breaker learns of such a failure only when the call times out, ' +
       `after ${formatDuration(inquiry.params.callTimeout)}.`,
   })),
-  explainCaption(tolerating, ({ among, bad, isSlow, lacking, tripCount }, inquiry) => {
-    const rest =
-      lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : `opens at ${tripCount}`
+  explainCaption(tolerating, ({ among, bad, holds, isFinal, isSlow, lacking, tripCount }, inquiry) => {
+    const needs =
+      holds === undefined
+        ? `needs ${formatCount(lacking, 'more results')} before it may open`
+        : `${isFinal ? 'never' : 'rarely'} has the ${formatNumber(among + lacking)} results that it needs to open, because older ones leave its window`
+    const rest = lacking > 0 ? needs : `opens at ${tripCount}`
     const count = `counts ${formatCount(bad, isSlow ? 'slow calls' : 'failures')}, and ${rest}`
     const counting = findCountingSwitch(inquiry.present.world.failedWith)
     const isIgnored = !isSlow && !inquiry.params[counting] && !inquiry.present.params[counting]

@@ -1,8 +1,15 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatQuantity,
+  type Millis,
+  pluralize,
+} from '../../../base/units.ts'
 import { type Account, type Cause, createExplainers, type Inquiry } from '../../../contract/account.ts'
 import { resolvePodLimits } from '../../../engines/rollout/deployment.ts'
 import { isReleasing } from '../../../engines/rollout/rollout.ts'
-import { timeUntilSigterm } from '../../../engines/rollout/termination.ts'
+import { errorWindow, timeUntilSigterm } from '../../../engines/rollout/termination.ts'
 import { meanRate } from '../../../kits/load.ts'
 import { describeFinding } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -16,7 +23,7 @@ import {
   TICK_INTERVAL,
   type Version,
 } from '../model/world.ts'
-import { hasCanaryAnalysis, type params } from '../params/index.ts'
+import { hasCanaryAnalysis, params } from '../params/index.ts'
 import { describeCheck } from '../view/data.ts'
 import type { ReleaseState } from './causes.ts'
 import * as captions from './index.ts'
@@ -70,6 +77,24 @@ function blameRequestFailures(
     .filter(({ at }) => at >= since)
     .sort((a, b) => b.at - a.at || b.size - a.size)
     .map(({ cause }) => cause)
+}
+
+/** A pre-stop delay should outlast the endpoint removal lag by about this much. */
+const PRE_STOP_MARGIN: Millis = 2000
+
+/** Names the settings that let deleted pods stop while they still got requests. */
+function blameStaleEndpoints({ params: set, world }: ReleaseState): ReleaseCause {
+  const gap = errorWindow(set)
+  if (world.calls.badGateway === 0 || gap === 0) return undefined
+  const harmless = Math.min(params.preStop.max, set.endpointLag + PRE_STOP_MARGIN)
+  const short = (['preStop', 'grace'] as const).filter((setting) => set[setting] < set.endpointLag)
+  const labels = short.map((setting) => `“${params[setting].label}”`).join(' and ')
+  return {
+    blames: short.map((setting) => ({ setting, harmless })),
+    text:
+      `Stopped pods got requests for ${formatDuration(gap)} each, because ` +
+      `${labels} ${pluralize(short.length, 'is', 'are')} shorter than the endpoint removal lag.`,
+  }
 }
 
 const blamePods = ({ params: set, world }: ReleaseState): readonly ReleaseCause[] => [
@@ -139,6 +164,7 @@ function explainRollback(inquiry: ReleaseInquiry): Account<typeof params> | unde
 
 export const explanations = [
   explainCaption(captions.staleEndpoints, ({ endpointLag }, { present }) => ({
+    causes: [blameStaleEndpoints(present)],
     rule:
       `A pod stops serving ${formatDuration(timeUntilSigterm(present.params))} after its deletion, or at once if it crashes, ` +
       `but the load balancer needs ${formatDuration(endpointLag)} to remove its endpoint.`,
@@ -169,6 +195,7 @@ export const explanations = [
       causes: [
         hadNoPods ? blameEarlyStop(inquiry.present) : undefined,
         ...blameRequestFailures(inquiry.present, [1, 2]),
+        blameStaleEndpoints(inquiry.present),
       ],
       rule: wasRecreated ? RECREATE_RULE : describeAnalysis(inquiry),
     }
@@ -178,11 +205,12 @@ export const explanations = [
     const check = present.world.checks.at(-1)
     const podFaults = isHealthy ? [] : blamePods(present)
     const causes = check?.isFailure ? blameCheck(present, check) : podFaults
-    return { causes, rule: describeAnalysis(inquiry) }
+    return { causes: [...causes, blameStaleEndpoints(present)], rule: describeAnalysis(inquiry) }
   }),
   explainCaption(captions.stable, ({ hurt }, { present }) =>
-    hurt > 0 ? { causes: blameRequestFailures(present, [1, 2]) } : undefined,
+    hurt > 0 ? { causes: [...blameRequestFailures(present, [1, 2]), blameStaleEndpoints(present)] } : undefined,
   ),
+  explainCaption(captions.promoted, (_, { present }) => ({ causes: [blameStaleEndpoints(present)] })),
   explainCaption(captions.unreleased, () => ({ rule: 'No release has started yet.' })),
 
   defineEvent([machine.fails, machine.failsLate], {

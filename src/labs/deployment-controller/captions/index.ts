@@ -65,7 +65,7 @@ export const unreleased = inPast(
   ({ isPipeline }) => isPipeline,
 )
 
-const promoted = inPast(
+export const promoted = inPast(
   defineCaption('promoted', 'fine', () => 'The release was **promoted**, and took the old version’s place.'),
 )
 

@@ -4,11 +4,20 @@ import { isAvailable } from '../model/rotation.ts'
 import { hasBooted, type Replica } from '../model/world.ts'
 import type { HealthRunState } from './status.ts'
 
-/** Names the probe that killed some of these pods before they had started, and says if it always will. */
-export function describeEarlyKill(
+/** The probe that has killed a pod before it had started. */
+interface EarlyKill {
+  readonly probe: 'startup' | 'liveness'
+  readonly failures: number
+  /** The longest time for which the probe lets a pod start. */
+  readonly longest: Millis
+  /** Whether no start can finish within that time. */
+  readonly isEndless: boolean
+}
+
+export function findEarlyKill(
   { now, params: values }: HealthRunState,
   replicas: readonly Replica[],
-): string | undefined {
+): EarlyKill | undefined {
   const killed = replicas.find(
     (replica) =>
       replica.restartCause?.reason === 'starting' &&
@@ -17,17 +26,22 @@ export function describeEarlyKill(
   // The probe that guards startup may have been changed since the kill.
   if (!killed || killed.wasKilledByLiveness === values.startupProbe) return undefined
   if (!values.startupProbe && values.liveReads === 'none') return undefined
-  const [key, name] = values.startupProbe ? (['startup', 'startup'] as const) : (['live', 'liveness'] as const)
+  const [key, probe] = values.startupProbe ? (['startup', 'startup'] as const) : (['live', 'liveness'] as const)
   const timeout = values[`${key}Timeout`]
-  const longest = values[`${key}Delay`] + values[`${key}Fall`] * Math.max(values[`${key}Period`], timeout) + timeout
-  const startTime = formatDuration(values.startTime)
-  const failures = formatCount(values[`${key}Fall`], 'failures')
-  if (longest < values.startTime)
-    return (
-      `Startup takes ${startTime}, but the ${name} probe kills a pod ` +
-      `within ${formatDuration(longest)} (${failures}), so the restarts never end.`
-    )
-  return `The ${name} probe reached its failure threshold first, so Kubernetes killed pods that were still starting.`
+  const failures = values[`${key}Fall`]
+  const longest = values[`${key}Delay`] + failures * Math.max(values[`${key}Period`], timeout) + timeout
+  return { probe, failures, longest, isEndless: longest < values.startTime }
+}
+
+/** Names the probe that killed some of these pods before they had started, and says if it always will. */
+export function describeEarlyKill(run: HealthRunState, replicas: readonly Replica[]): string | undefined {
+  const kill = findEarlyKill(run, replicas)
+  if (!kill) return undefined
+  const { failures, isEndless, longest, probe } = kill
+  return isEndless
+    ? `Startup takes ${formatDuration(run.params.startTime)}, but the ${probe} probe kills a pod ` +
+        `within ${formatDuration(longest)} (${formatCount(failures, 'failures')}), so the restarts never end.`
+    : `The ${probe} probe reached its failure threshold first, so Kubernetes killed pods that were still starting.`
 }
 
 /** Returns the period and the failure threshold of the probe that decides which pods get traffic. */

@@ -60,6 +60,9 @@ const probeNames: Readonly<Record<number, string>> = {
 }
 
 const hostOf = (values: PodValues): number => ('replica' in values ? values.replica : values.container)
+/** Whether a probe or a health check can take a pod out of rotation. */
+export const hasRoutingProbe = ({ params: { readyReads, rotationBy } }: HealthRunState): boolean =>
+  rotationBy === 'active' || readyReads !== 'none'
 export const routingProbe = (run: HealthRunState): number =>
   run.params.rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE
 const killingProbe = ({ world }: HealthRunState, host: number): number =>
@@ -136,14 +139,20 @@ function explainShortage(run: HealthRunState, rule: string, services?: readonly 
 }
 
 const ROTATION_RULE = 'A pod gets traffic only once it has started and passes its probes.'
-const UNPROBED_RULE = 'Without a readiness probe, a pod stays in rotation for as long as its process runs.'
+const describeUnprobed = ({ params: { outliers } }: HealthRunState): string =>
+  'Without a readiness probe, a pod stays in rotation for as long as its process runs' +
+  (outliers ? ', unless outlier detection ejects it.' : '.')
 
-function describeProbes({ params: { liveReads, readyReads, rotationBy } }: HealthRunState): string {
-  if (readyReads === 'none' && rotationBy === 'readiness') return UNPROBED_RULE
-  return [liveReads, readyReads].includes('none')
-    ? ROTATION_RULE
-    : 'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.'
-}
+/** Returns a rule about the probes that decide which pods get traffic, unless there are none. */
+const ifProbed = (run: HealthRunState, rule: string): string => (hasRoutingProbe(run) ? rule : describeUnprobed(run))
+
+const describeProbes = (run: HealthRunState): string =>
+  ifProbed(
+    run,
+    [run.params.liveReads, run.params.readyReads].includes('none')
+      ? ROTATION_RULE
+      : 'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.',
+  )
 
 const describeThreads = (run: HealthRunState): string =>
   `A pod has ${formatCount(run.params.capacity, 'threads')}, and fails the requests and probes that find none free.`
@@ -164,7 +173,7 @@ export const explanations = [
     const rule = isProbed
       ? `A pod stays in rotation until it has failed ${formatCount(fall, 'probes')} in a row, ` +
         `and is probed every ${formatDuration(period)}.`
-      : UNPROBED_RULE
+      : describeUnprobed(present)
     return { causes, rule }
   }),
   explainCaption(empty, (_, { present }) => {
@@ -173,7 +182,9 @@ export const explanations = [
     )
     const rule =
       'A service with no pod in rotation rejects every request, ' +
-      `until a pod passes its probes, which run every ${formatDuration(getRoutingTimers(present).period)}.`
+      (hasRoutingProbe(present)
+        ? `until a pod passes its probes, which run every ${formatDuration(getRoutingTimers(present).period)}.`
+        : 'until the process of a pod runs again.')
     return explainShortage(present, rule, services)
   }),
   explainCaption(restartStorm, (_, { present }) => ({
@@ -253,12 +264,12 @@ export const explanations = [
             text: `The ${dependencyNames[index]} was ${present.params[setting]}.`,
           },
     ),
-    rule: 'Pods stay in rotation until a critical check fails, and then enough probes in a row.',
+    rule: ifProbed(present, 'Pods stay in rotation until a critical check fails, and then enough probes in a row.'),
   })),
   explainCaption(status, ({ available, pods }, { present }) =>
     available < pods
-      ? explainShortage(present, ROTATION_RULE)
-      : { rule: 'Every pod stays in rotation until it fails enough probes in a row.' },
+      ? explainShortage(present, ifProbed(present, ROTATION_RULE))
+      : { rule: ifProbed(present, 'Every pod stays in rotation until it fails enough probes in a row.') },
   ),
 
   defineEvent([flow.takesOut, container.unreadies], {

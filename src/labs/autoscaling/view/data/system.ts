@@ -2,7 +2,7 @@ import type { Millis } from '../../../../base/units.ts'
 import { countByPhase, type InstancePhase } from '../../../../engines/autoscaling/fleet.ts'
 import type { ScalerState } from '../../../../engines/autoscaling/machine.ts'
 import { instanceLimits } from '../../model/config.ts'
-import { actionsSince, type DecisionRecord, decisionAt, lastDecision } from '../../model/decision-log.ts'
+import { type DecisionRecord, decisionAt, lastDecision, listReversals } from '../../model/decision-log.ts'
 import { describeMetric } from '../../model/metric-units.ts'
 import { offeredLoad } from '../../model/service.ts'
 import type { ScalingWorld } from '../../model/world.ts'
@@ -79,11 +79,21 @@ export const findRecentAction = ({ decisionLog, marks }: ScalingWorld, now: Mill
     ? decisionAt(decisionLog, marks.decisionIndex)
     : undefined
 
-/** Flapping has ended once the count has been steady for as long as its latest reversals took. */
-export function isFlapping({ decisionLog, marks }: ScalingWorld, now: Millis): boolean {
-  const hasFlappedSince = (time: Millis): boolean => actionsSince(decisionLog, time).reversals >= FLAPPING_REVERSALS
-  const steadyFor = now - marks.actionAt
-  return hasFlappedSince(now - FLAPPING_WINDOW) && !hasFlappedSince(marks.actionAt - steadyFor)
+/**
+ * Flapping has ended once no action has reversed the previous one for as long as the latest reversals took. Those
+ * reversals no longer count then, so a later scale-up after a fault is not flapping.
+ */
+export function isFlapping({ decisionLog }: Pick<ScalingWorld, 'decisionLog'>, now: Millis): boolean {
+  let streak: Millis[] = []
+  // A streak that has ended can begin before the window, and reach into it.
+  for (const time of [...listReversals(decisionLog, now - 2 * FLAPPING_WINDOW), now]) {
+    const first = streak.at(-FLAPPING_REVERSALS)
+    const last = streak.at(-1) ?? time
+    if (first !== undefined && time - last >= last - first) streak = []
+    streak.push(time)
+  }
+  // The last entry is `now`.
+  return (streak.at(-FLAPPING_REVERSALS - 1) ?? -Infinity) >= now - FLAPPING_WINDOW
 }
 
 export function canScale(params: ScalingParams): boolean {
