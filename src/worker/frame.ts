@@ -7,6 +7,7 @@ import { readOutcome } from '../contract/without.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import { outlineIncident } from '../explain/account/outline.ts'
+import { listTroubles } from '../explain/account/troubles.ts'
 import { readCaption } from '../explain/caption.ts'
 import { readProgress } from '../explain/hint/progress.ts'
 import type { RecordedRun } from '../explain/recorded-run.ts'
@@ -86,6 +87,7 @@ export function buildFrame(
     ...(recorder.experiment && {
       experiment: readProgress(recorder.experiment, (time) => outlineIncident(recorded, time)),
     }),
+    ...(hasIncident(running) && { hasIncident: true }),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),
@@ -105,6 +107,9 @@ export function buildFrame(
     ...(done.digest ? { digest: runDigest(lab, simulation) } : {}),
   }
 }
+
+const hasIncident = ({ lab, recorder, run }: ActiveRun): boolean =>
+  recorder.actEvents.length > 0 || listTroubles(lab, recorder.moments, run.end.time).length > 0
 
 function highlightOf({ lab, run }: ActiveRun, isShown: ScopeFilter): Record<string, Highlight> {
   const { world, params, now } = run.simulation

@@ -311,6 +311,8 @@ export interface Frame {
   readonly step?: Step
   /** When the latest incident began. In responses to `act` and `cancel` that have `detail`. */
   readonly incidentStart?: Millis
+  /** Set once the run has had an action or trouble, which the walkthrough can tell. */
+  readonly hasIncident?: true
   /** The response to `beats`. */
   readonly incident?: Incident
   /** The response to `stops`. */

@@ -10,7 +10,7 @@ import { explainTransition, toggleBreakpoint } from '../state/run/inspection.ts'
 import { useWatchedScope } from '../state/run/watched-scopes.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../state/session/displayed-run.ts'
 import { useLesson } from '../state/session/lesson.ts'
-import { createFrameSubscriber, selectPlayingSpeed, selectWalkthrough, useSession } from '../state/session/session.ts'
+import { createFrameSubscriber, selectPlayingSpeed, selectSubject, useSession } from '../state/session/session.ts'
 import { useTrackedPath } from '../state/session/tracked-path.ts'
 import { useVisibleDiagram } from '../state/session/visible-diagram.ts'
 import { usePreferences } from '../state/storage/preferences.ts'
@@ -106,7 +106,7 @@ export function LiveDiagram(props: LiveDiagramProps) {
   const speed = useDisplayedRun(selectPlayingSpeed)
   const breakpoints = useDisplayedRun((state) => state.breakpoints)
   const stopped = useDisplayedRun((state) => (state.stop?.by === 'breakpoint' ? state.stop.what : undefined))
-  const subject = useSession((session) => selectWalkthrough(session)?.subject?.part)
+  const subject = useSession((session) => selectSubject(session)?.part)
   const featured = useLesson((state) => state.pointed) ?? subject
   const pinned = useDisplayedRun((state) => state.pinned)
   const counts = usePreferences((state) => state.counts)

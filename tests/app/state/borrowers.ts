@@ -87,9 +87,10 @@ export const waitForBeat = (): Promise<void> => settle(() => app.useWalkthrough.
 
 /**
  * Each hands the run to a borrower, lets that move or change it, and returns how the user ends the loan. A lecture
- * replaces the page that most interruptions need, so `lecture.test.ts` has its own.
+ * replaces the page that most interruptions need, and the guide follows only the user's own actions, so `lecture.test.ts`
+ * and `guide.test.ts` have their own.
  */
-export const borrowers: Readonly<Record<Exclude<Owner, 'user' | 'lecture'>, () => Promise<() => unknown>>> = {
+export const borrowers: Readonly<Record<Exclude<Owner, 'user' | 'lecture' | 'guide'>, () => Promise<() => unknown>>> = {
   async walkthrough() {
     app.startWalkthrough({})
     await waitForBeat()

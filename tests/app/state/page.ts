@@ -1,7 +1,7 @@
 import '../../load-on-demand.ts'
 import { afterAll, vi } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import { loadNarrator } from '../../../src/worker/beats-loader.ts'
+import { loadGuide, loadNarrator } from '../../../src/worker/beats-loader.ts'
 import { executeJob, executeWithout } from '../../../src/worker/job.ts'
 import type { ChartWindow, Command, Frame, Job, JobProgress } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
@@ -41,6 +41,7 @@ export async function page(
         const lab = command.kind === 'open' ? await fetchLab(command.scenario.lab) : undefined
         if (lab && !labs.includes(lab)) labs.push(lab)
         if (command.kind === 'beats') for (const each of labs) await loadNarrator(each.id)
+        if (command.kind === 'stops') for (const each of labs) await loadGuide(each.id)
         if (worker.hasFailed) throw new Error('the worker stopped')
         return session.handle({ ...command, id, ...(detail && { detail }) })
       },

@@ -8,7 +8,7 @@ import { switchTheme } from '../../features/site/navigation/ThemeButton.tsx'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { ENDING_LINK, EVENING_STOPS, leaveEvening, useEveningStop } from '../../state/page/evening.ts'
 import { lessonLink, playLink } from '../../state/page/lab-links.ts'
-import { type LabTab, resumeTab } from '../../state/routing/lab-tabs.ts'
+import { type LabTab, openLesson, resumeTab } from '../../state/routing/lab-tabs.ts'
 import { workbenchOf } from '../../state/session/workbench.ts'
 import { isDarkTheme, setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -156,7 +156,7 @@ export function LabBar({
 }
 
 const listTabItems = (lab: AnyLab): readonly MenuItem[] => [
-  { key: 'lesson', label: 'Lesson', onSelect: () => resumeTab(lab, 'lesson') || location.assign(lessonLink(lab.id)) },
+  { key: 'lesson', label: 'Lesson', onSelect: () => openLesson(lab) },
   {
     key: 'practice',
     label: 'Practice',

@@ -7,11 +7,14 @@ import { presentRun } from '../../features/sharing/present/present-run.ts'
 import { selectCurrentSequence, useSequences } from '../../features/sharing/present/store.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { showResultsTab, showSideTool } from '../../state/page/panels.ts'
+import { startOver } from '../../state/routing/choose-preset.ts'
 import { compareWith, stopComparing, useIsComparing } from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
+import { selectExperiment } from '../../state/session/experiment.ts'
 import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
 import { selectWalkthrough, useSession } from '../../state/session/session.ts'
 import { workbenchOf } from '../../state/session/workbench.ts'
+import { hasStops, setExperimentFinished, setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { useLayout } from '../../ui/layout.ts'
@@ -88,6 +91,7 @@ function useImports(lab: AnyLab): readonly MenuItem[] {
 
 function useTools(lab: AnyLab): readonly MenuItem[] {
   const comparing = useIsComparing()
+  const stops = useStopsItem(lab)
   const toggle = comparing ? stopComparing : () => compareWith({})
   return [
     ...inGroup('Analyse', [
@@ -105,11 +109,31 @@ function useTools(lab: AnyLab): readonly MenuItem[] {
       ...(workbenchOf(lab).isCourseLab
         ? [{ key: 'about', label: 'About this lab', onSelect: () => showSideTool('about') }]
         : []),
+      ...(lab.play?.experiment ? [stops] : []),
       { key: 'notes', label: 'Notes', onSelect: () => showSideTool('notes') },
       { key: 'present', label: 'Present', onSelect: present },
       { key: 'course', label: 'Course', onSelect: () => location.assign(`#/course?item=${lab.id}`) },
     ]),
   ]
+}
+
+/** Asking for the guide again begins its experiment again, unless that is still under way. */
+function playWithStops(lab: AnyLab): void {
+  const progress = selectExperiment(useSession.getState())
+  if (!progress || progress.conclusion || useSession.getState().received) startOver(lab)
+  setPreferences({ playsWithoutStops: false })
+  setExperimentFinished(lab.id, false)
+}
+
+function useStopsItem(lab: AnyLab): MenuItem {
+  return usePreferences((preferences) => hasStops(preferences, lab.id))
+    ? { key: 'stops', label: 'Play without stops', onSelect: () => setPreferences({ playsWithoutStops: true }) }
+    : {
+        key: 'stops',
+        label: 'Play with stops',
+        note: 'The guide pauses at key events',
+        onSelect: () => playWithStops(lab),
+      }
 }
 
 const inGroup = (group: string, items: readonly MenuItem[]): readonly MenuItem[] =>

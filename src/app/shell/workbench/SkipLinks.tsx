@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { showFigure, showSettings, usePanels } from '../../state/page/panels.ts'
 import { useLesson } from '../../state/session/lesson.ts'
-import { useIsInWalkthrough } from '../../state/session/session.ts'
+import { useIsInWalkthrough, useSession } from '../../state/session/session.ts'
 import { usePreferences } from '../../state/storage/preferences.ts'
 
 interface Destination {
@@ -62,10 +62,11 @@ export default function SkipLinks({ lab }: { readonly lab: AnyLab }) {
   const id = useId()
   const isLesson = useLesson((state) => state.active !== undefined)
   const isInWalkthrough = useIsInWalkthrough()
+  const hasIncident = useSession(({ frame }) => frame?.hasIncident)
   const singleKeys = usePreferences((state) => state.singleKeys)
   const destinations = isInWalkthrough
     ? [walkthrough, diagram]
-    : [isLesson ? step : controls, diagram, playback, ...(lab.play && !isLesson ? [walkthrough] : [])]
+    : [isLesson ? step : controls, diagram, playback, ...(lab.play && !isLesson && hasIncident ? [walkthrough] : [])]
   return destinations.map((destination, index) => {
     const shortcuts = singleKeys && !isInWalkthrough ? destination.shortcuts : undefined
     return (

@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { preloadDiagram } from '../../diagram/LiveDiagram.tsx'
+import { useGuide } from '../../features/play/guide/load.tsx'
 import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
 import { preloadPicture } from '../../features/play/stage/LabView.tsx'
-import { WalkthroughButton } from '../../features/play/walkthrough/WalkthroughButton.tsx'
 import { presentRun } from '../../features/sharing/present/present-run.ts'
 import { useIsCapturing } from '../../state/page/dialogs.ts'
 import { EVENING_STOPS } from '../../state/page/evening.ts'
@@ -44,6 +44,7 @@ export default function Workbench() {
   const comparing = useSession(({ comparison }) => comparison.kind === 'settings')
   const isInWalkthrough = useIsInWalkthrough()
   useEffect(startPresetPlayback, [])
+  useGuide(isStepScreen ? undefined : lab)
   // Only Play has room for a comparison.
   useEffect(() => {
     if (isStepScreen && comparing) detachFromLesson()
@@ -76,9 +77,7 @@ export default function Workbench() {
       <div className="workbench-footer" hidden={isInWalkthrough}>
         {!isStepScreen && !isInWalkthrough && <CourseInPlay lab={lab} />}
         <div className="playback-area">
-          <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen}>
-            {lab.play && !isStepScreen && layout !== 'phone' && <WalkthroughButton />}
-          </PlaybackBar>
+          <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen} />
         </div>
       </div>
     </div>

@@ -1,6 +1,7 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import { createRunLink } from '../page/bookmark.ts'
 import { listSavedRuns, parseSavedRun } from '../page/history.ts'
+import { lessonLink } from '../page/lab-links.ts'
 import type { SavedRun } from '../page/saved-run.ts'
 import { keepStepAsOwnRun } from '../run/run.ts'
 import { useLesson } from '../session/lesson.ts'
@@ -19,6 +20,10 @@ export function resumeTab(lab: AnyLab, tab: 'play' | 'lesson'): boolean {
   const saved = listSavedRuns().findLast((run) => (run.lessonStep === undefined) === (tab === 'play') && isOfLab(run))
   if (saved) resumeRun(lab.id, saved)
   return saved !== undefined
+}
+
+export function openLesson(lab: AnyLab): void {
+  if (!resumeTab(lab, 'lesson')) location.assign(lessonLink(lab.id))
 }
 
 /** Takes the lesson step's run into Play. Back, or the Lesson tab, returns to the step. */

@@ -62,7 +62,7 @@ export function dragParam(name: string, value: ParamValue, isInPicture = false):
 export const dragHandle = (name: string, value: ParamValue): void => dragParam(name, value, true)
 
 /** These keys move a slider in small steps, which form one drag. */
-const SLIDER_KEYS = /^(Arrow|Page)/
+export const SLIDER_KEYS = /^(Arrow|Page)/
 
 function release({ type }: Event): void {
   isPointerDown = type === 'pointerdown'

@@ -158,7 +158,8 @@ export class FrameScheduler {
       // An act between two steps must not discard the time since the first.
       if (queued.command.kind !== 'act') this.#played = undefined
       // A drag during playback must not redraw the charts more often than playback does. A story changes none.
-      const keepsCharts = queued.command.kind === 'beats' || (isChangeInPlayback(queued.command) && !due)
+      const keepsCharts =
+        ['beats', 'stops'].includes(queued.command.kind) || (isChangeInPlayback(queued.command) && !due)
       this.#send(queued, keepsCharts ? undefined : this.#host.window())
       return
     }

@@ -21,7 +21,7 @@ interface Terms {
    * - `copies` shows frames from a worker of its own.
    * - `drafts` shows edits that are not final yet.
    * - `replaces` opens other runs, of any lab. What it survives happens to those, so an earlier borrower is not told.
-   * - `changes` edits the run in undo steps, so what it shows is the user's run, and there is nothing to return.
+   * - `changes` edits the run in undo steps, or only plays it, so what it shows is the user's run, and there is nothing to return.
    */
   readonly use: 'shows' | 'copies' | 'drafts' | 'replaces' | 'changes'
   /** Interruptions that end the loan without restoring the run, so the user continues from what is on screen. */
@@ -35,11 +35,12 @@ const LOAN_TERMS: Readonly<Record<Borrower['kind'], Terms>> = {
   clip: { use: 'copies' },
   band: { use: 'drafts', yieldsTo: ['edit'] },
   recipe: { use: 'changes' },
+  guide: { use: 'changes', survivedInterruptions: ['takeover'] },
   lecture: { use: 'replaces', survivedInterruptions: ['edit', 'takeover', 'open', 'failure', 'borrow'] },
 }
 
 export interface BorrowedRun {
-  /** Aborts when the loan ends, for any reason, before the run is returned. */
+  /** Aborts when the loan ends, for any reason, before the run is returned. An interruption is its `reason`. */
   readonly signal: AbortSignal
   /** What `release` returns to, unless the borrower `changes` the run. */
   readonly run: Snapshot | undefined
@@ -58,9 +59,9 @@ export function borrowRun(borrower: Borrower, resumes = true): BorrowedRun {
   const run = use === 'changes' ? undefined : takeSnapshot({ ...session, loan: undefined })
   const controller = new AbortController()
   const { signal } = controller
-  const end = (isReturned: boolean): void => {
+  const end = (isReturned: boolean, cause?: Interruption): void => {
     if (signal.aborted) return
-    controller.abort()
+    controller.abort(cause)
     steerPlayback(undefined)
     if (run && isReturned) restoreRun(run, session, use)
     if (run && use === 'replaces') useSession.setState({ sentence: session.sentence })
@@ -75,7 +76,7 @@ export function borrowRun(borrower: Borrower, resumes = true): BorrowedRun {
   const interrupt = (cause: Interruption): void => {
     if (!survivedInterruptions?.includes(cause)) {
       if (run && !yieldsTo?.includes(cause)) release()
-      else end(false)
+      else end(false, cause)
     } else if (use === 'replaces') return
     outer?.interrupt(cause)
   }

@@ -187,10 +187,12 @@ export function openSharedScenario(lab: AnyLab, shared: SharedScenario, options:
 
 /** Opens a variation of the run as the undo step `change`. Whatever `vary` does not return stays as it is. */
 export function varyRun(change: string, vary: (shown: Snapshot) => Partial<OpenOptions>, separate = true): void {
-  const { lab, breakpoints, playing } = useSession.getState()
+  const { lab, breakpoints } = useSession.getState()
   const shown = takeSnapshot()
   if (!lab || !shown) return
   pushUndoStep(change, { separate })
+  // A change continues a run that the guide has stopped.
+  const { playing } = useSession.getState()
   void openSession({ ...shown, furthest: 0, captionAt: undefined, lab, breakpoints, play: playing, ...vary(shown) })
 }
 

@@ -44,7 +44,8 @@ let host: SchedulerHost | undefined
 let scheduler: FrameScheduler | undefined
 let createClient: (() => SimulationClient) | undefined
 let failures = 0
-let mustWait: (() => boolean) | undefined
+/** Playback waits while one of these is true. */
+const holds = new Set<() => boolean>()
 let destination: Frame['position'] | undefined
 /** The event at which the run stayed, because a step found nowhere to go. */
 let stayedAt: number | undefined
@@ -159,17 +160,17 @@ export const wakeScheduler = (): void => scheduler?.wake()
 
 /** Until the returned function is called, playback waits whenever `isHeld` is true, and then needs waking. */
 export function holdPlaybackWhile(isHeld: () => boolean): () => void {
-  mustWait = isHeld
+  holds.add(isHeld)
   return () => {
-    if (mustWait === isHeld) mustWait = undefined
+    holds.delete(isHeld)
     wakeScheduler()
   }
 }
 
-/** While a position is set, playback goes no further, and passes breakpoints and violations on the way. */
+/** While a position is set, playback goes no further. With a `travelSpeed`, it passes breakpoints and violations. */
 export function steerPlayback(to: Frame['position'] | undefined, travelSpeed?: number): void {
   destination = to
-  useSession.setState({ travelSpeed })
+  if (travelSpeed !== useSession.getState().travelSpeed) useSession.setState({ travelSpeed })
 }
 
 /** Requests fresh chart, log and invariant data. Does nothing before the first run, whose first frame includes it. */
@@ -181,12 +182,13 @@ function playTo(elapsed: Millis): Command | undefined {
   const session = useSession.getState()
   const { playing, frame, pauseAt } = session
   const speed = selectPlayingSpeed(session)
-  if (!playing || !frame || selectOwner(session) === 'clip' || mustWait?.()) return undefined
+  if (!playing || !frame || selectOwner(session) === 'clip' || [...holds].some((isHeld) => isHeld())) return undefined
   // Round to microseconds, because links store action and pause times at full precision.
   const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)
   const end = destination ?? pauseAt
+  const isTravelling = destination !== undefined && session.travelSpeed !== undefined
   const to = end && time >= end.time ? end : { time, event: Infinity }
-  return { kind: 'go', to, budget: PLAY_BUDGET, holdsCaption: to !== end, ...(destination && { jump: true }) }
+  return { kind: 'go', to, budget: PLAY_BUDGET, holdsCaption: to !== end, ...(isTravelling && { jump: true }) }
 }
 
 function handleFrame(frame: Frame): void {

@@ -4,7 +4,15 @@ import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { Scenario, Study } from '../../../scenario/scenario.ts'
-import type { Beat, ComparisonBeat, Frame, FrameDetail, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
+import type {
+  Beat,
+  ComparisonBeat,
+  Frame,
+  FrameDetail,
+  Stop,
+  StopReason,
+  WhyExplanation,
+} from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
 import { type Comparison, NO_COMPARISON, type SettingsComparison } from './comparison.ts'
 import type { TimeRange } from './time-range.ts'
@@ -59,9 +67,21 @@ export interface Walkthrough {
   readonly ending?: ComparisonBeat | undefined
 }
 
+/** What the rest of the page knows of the guide, while an action has stops. */
+export interface Guide {
+  readonly kind: 'guide'
+  /** The index of the experiment's step that the stops belong to, if they do. */
+  readonly step: number | undefined
+  /** The stop at which the run stands. */
+  readonly stop?: Stop | undefined
+  /** The latest stop that was shown, among those of the action. */
+  readonly place?: { readonly index: number; readonly count: number }
+}
+
 /** A feature that takes over the run. `recipe` is Make it happen, and `band` is a drag on the timeline. */
 export type Borrower =
   | Walkthrough
+  | Guide
   | ({ readonly kind: 'clip' } & Pick<Walkthrough, 'ending'>)
   | { readonly kind: 'recipe' | 'band' | 'lecture' }
 
@@ -283,6 +303,13 @@ export const selectOwner = ({ loan }: Session): Owner => loan?.borrower.kind ?? 
 
 export const selectWalkthrough = ({ loan }: Session): Walkthrough | undefined =>
   loan?.borrower.kind === 'walkthrough' ? loan.borrower : undefined
+
+export const selectGuide = ({ loan }: Session): Guide | undefined =>
+  loan?.borrower.kind === 'guide' ? loan.borrower : undefined
+
+/** What the beat on screen points at, in the walkthrough or at a stop of the guide. */
+export const selectSubject = (session: Session): Walkthrough['subject'] =>
+  selectWalkthrough(session)?.subject ?? selectGuide(session)?.stop?.beat
 
 export const useIsInWalkthrough = (): boolean => useSession(selectOwner) === 'walkthrough'
 

@@ -39,6 +39,10 @@ export interface Preferences {
   readonly singleKeys: boolean
   /** Whether a screen reader is told the captions of a playing run. By default it is. */
   readonly announcesCaptions?: boolean
+  /** Whether the guide is off in all labs. */
+  readonly playsWithoutStops?: boolean
+  /** Whether the experiment has been finished, by lab ID. The guide then stops that lab's run no more. */
+  readonly finishedExperiments?: Readonly<Record<string, boolean>>
   /** The last selected view, by lab ID. */
   readonly diagram: Readonly<Record<string, string>>
 }
@@ -72,6 +76,8 @@ const stored = optionalFields<Preferences>({
   counts: v.boolean(),
   singleKeys: v.boolean(),
   announcesCaptions: v.boolean(),
+  playsWithoutStops: v.boolean(),
+  finishedExperiments: dictionary(v.boolean()),
   diagram: dictionary(v.string()),
 })
 
@@ -80,6 +86,14 @@ export const setPreferences = (change: Partial<Preferences>): void => usePrefere
 /** Selects a view and remembers it for this lab. */
 export const selectView = (lab: string, key: string): void =>
   usePreferences.setState(({ diagram }) => ({ diagram: { ...diagram, [lab]: key } }))
+
+export const hasStops = ({ finishedExperiments, playsWithoutStops }: Preferences, lab: string): boolean =>
+  !playsWithoutStops && !finishedExperiments?.[lab]
+
+export function setExperimentFinished(lab: string, isFinished: boolean): void {
+  const { finishedExperiments: before } = usePreferences.getState()
+  if ((before?.[lab] ?? false) !== isFinished) setPreferences({ finishedExperiments: { ...before, [lab]: isFinished } })
+}
 
 const dark = (theme: Theme): boolean =>
   theme === 'dark' || (theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)

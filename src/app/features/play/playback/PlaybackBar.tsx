@@ -28,12 +28,10 @@ interface PlaybackBarProps {
   readonly steps?: boolean
   /** The planned end of the run. */
   readonly until?: Millis | undefined
-  /** A further button, which gives way to those that unfold. */
-  readonly children?: React.ReactNode
 }
 
 /** The bar at the bottom of a lab. */
-export function PlaybackBar({ lab, compact, simple = false, steps = false, until, children }: PlaybackBarProps) {
+export function PlaybackBar({ lab, compact, simple = false, steps = false, until }: PlaybackBarProps) {
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
   const [isUnfolded, setUnfolded] = useState(false)
   const isFull = !simple && isUnfolded
@@ -82,7 +80,6 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
             onClick={() => openDialog({ shown: 'plan' })}
           />
         )}
-        {!isFull && children}
       </div>
     </section>
   )

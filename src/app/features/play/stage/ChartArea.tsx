@@ -13,7 +13,7 @@ import { useChartedRun } from '../../../state/session/charted-run.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useRunningStep } from '../../../state/session/lesson.ts'
-import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
+import { selectSubject, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { useTextScale } from '../../../ui/text-scale.ts'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
 
@@ -79,7 +79,8 @@ export function LiveCharts({ lab, width, height, firstScreen, ...rest }: LiveCha
   const notes = useSameValue(useDisplayedRun((state) => selectExperiment(state)?.notes))
   const isLesson = useRunningStep() !== undefined
   const playPreset = useSession(({ preset }) => (isFreePlay(lab, preset) && !isLesson ? preset : undefined))
-  const walkthrough = useSession(selectWalkthrough)
+  const isInWalkthrough = useIsInWalkthrough()
+  const subject = useSession((session) => selectSubject(session)?.row)
   const scope = useSelectedScope()
   const keys = typeof rest.rows === 'object' ? rest.rows : undefined
   useWatchedScope(...(keys ? lab.charts.filter(({ key }) => keys.includes(key)).map((chart) => chart.scope) : [scope]))
@@ -113,7 +114,8 @@ export function LiveCharts({ lab, width, height, firstScreen, ...rest }: LiveCha
       onCursor={setTimeCursor}
       onSeek={seek}
       onView={zoomTo}
-      {...(walkthrough && { ...HELD_STILL, subject: walkthrough.subject?.row })}
+      subject={subject}
+      {...(isInWalkthrough && HELD_STILL)}
     />
   )
 }

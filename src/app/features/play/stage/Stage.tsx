@@ -14,9 +14,10 @@ import type { Layout } from '../../../ui/layout.ts'
 import { ScrollPane } from '../../../ui/ScrollPane.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
 import { usePinned } from '../../../ui/use-pinned.ts'
+import { GuideBar, selectShowsGuide } from '../guide/load.tsx'
 import { WhyButton } from '../inspect/WhyButton.tsx'
 import { SharedCaption } from '../summary/Headline.tsx'
-import { WalkthroughBar } from '../walkthrough/WalkthroughButton.tsx'
+import { WalkthroughBar, WalkthroughButton } from '../walkthrough/WalkthroughButton.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FigureTabs } from './FigureTabs.tsx'
 import { ComparedViews, PairedViews, usePreloadedComparison } from './lazy-views.tsx'
@@ -56,8 +57,10 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const caption = (
     <CaptionBar tab={tab} withSummary={!hasSummary} prefersStep={explainsSteps}>
       {explainsSteps && <WhyButton />}
+      {lab.play && layout !== 'phone' && <WalkthroughButton />}
     </CaptionBar>
   )
+  const footer = useSession(selectShowsGuide) ? <GuideBar lab={lab} /> : caption
   const view = { lab, tab, natural, figure }
   useViewData(lab, tab)
   return (
@@ -86,7 +89,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
         {isPaired && <PairedViews {...view} caption={caption} />}
         {!showAll && !comparing && !isPaired && <TabView {...view} offersExample />}
       </ScrollPane>
-      {isInWalkthrough ? <WalkthroughBar /> : !comparing && !isPaired && caption}
+      {isInWalkthrough ? <WalkthroughBar /> : !comparing && !isPaired && footer}
     </section>
   )
 }

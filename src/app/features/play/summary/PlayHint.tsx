@@ -1,39 +1,18 @@
 import { useEffect, useRef } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
-import { startOver } from '../../../state/routing/choose-preset.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
-import { pause, play, showWholeRun, zoomTo } from '../../../state/run/playback.ts'
-import { setParam, triggerAction } from '../../../state/run/run.ts'
-import { compareSettings } from '../../../state/run/tuning.ts'
+import { pause, zoomTo } from '../../../state/run/playback.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { selectOwner, useSession, useSessionItems } from '../../../state/session/session.ts'
 import { useLayout } from '../../../ui/layout.ts'
 import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
-import { preloadWalkthrough, showWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
+import { preloadWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
 import { describeDesignHint } from './design-hint.ts'
-import {
-  describeHint,
-  isGestureInView,
-  STEP_LABELS,
-  type StepAction,
-  type Suggestion,
-  selectStepAction,
-  suggestNext,
-} from './hint.ts'
+import { describeHint, isAtStep, isGestureInView, STEP_LABELS, selectStepAction, suggestNext } from './hint.ts'
 import { useHintStage } from './store.ts'
-
-function takeStep(lab: AnyLab, action: StepAction): void {
-  const gesture = selectExperiment(useSession.getState())?.gesture
-  if (action === 'wait') return
-  if (action === 'restart') startOver(lab)
-  else if (gesture && action !== 'resume') {
-    if ('press' in gesture) void triggerAction(gesture.press)
-    else setParam(gesture.set, gesture.to)
-  }
-  play()
-}
+import { followSuggestion, takeStep } from './take-step.ts'
 
 /** Pauses, and zooms the charts to the period of the conclusion, with a tenth of it on each side. */
 function frameConclusion(): void {
@@ -43,33 +22,6 @@ function frameConclusion(): void {
   pause()
   zoomTo({ from: Math.max(0, period.start - margin), to: period.end + margin })
   showResultsTab('charts')
-}
-
-function pointAtBands(): void {
-  showWholeRun(true)
-  pause()
-  showResultsTab('charts')
-  useBandDrag.setState({ isKnown: true, isPointedAt: true })
-}
-
-/** Opens the walkthrough of the conclusion's incident, after which the hint moves on. */
-function showIncident(beat?: 'without'): void {
-  const period = selectExperiment(useSession.getState())?.period
-  useHintStage.setState('tune', true)
-  void showWalkthrough({ beat, ...(period && { incident: String(period.end), since: String(period.start) }) })
-}
-
-function follow(suggestion: Suggestion): void {
-  if (suggestion.kind === 'tune')
-    document
-      .querySelector<HTMLElement>(
-        `[data-param="${suggestion.setting}"] :is([type="range"], [role="switch"], input:checked, select)`,
-      )
-      ?.focus()
-  else if (suggestion.kind === 'without') showIncident('without')
-  else if (suggestion.kind === 'walkthrough') showIncident()
-  else if (suggestion.kind === 'edit') pointAtBands()
-  else compareSettings()
 }
 
 /**
@@ -83,7 +35,9 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   const root = useRef<HTMLDivElement>(null)
   const live = {
     text: useSession((session) => describeHint(stage, lab, session, isStacked) ?? describeDesignHint(lab, session)),
-    next: useSessionItems((session) => suggestNext(stage, lab, session, knowsEditing)),
+    next: useSessionItems((session) =>
+      isAtStep(session) ? undefined : suggestNext(stage, lab, session, knowsEditing),
+    ),
     action: useSession((session) =>
       stage === 'experiment' && selectExperiment(session) ? selectStepAction(session) : undefined,
     ),
@@ -95,6 +49,7 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   useEffect(() => {
     if (hasConcluded) preloadWalkthrough()
   }, [hasConcluded])
+  const isStopped = useSession(isAtStep)
   const isUsersTurn = useSession(selectOwner) !== 'recipe'
   // That the run is paused is no news to whoever paused it.
   useNarratedNote('hint', isUsersTurn && action !== 'resume' ? text : undefined)
@@ -117,14 +72,14 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
           />
         )}
       </p>
-      {(next || action) && (
+      {(next || (action && !isStopped)) && (
         <button
           type="button"
           className={needsButton ? 'button' : 'button hint-step'}
           aria-describedby={next ? undefined : 'play-hint-text'}
           aria-disabled={!next && action === 'wait'}
           data-marked={asksForControl || undefined}
-          onClick={() => (next ? follow(next) : takeStep(lab, action!))}
+          onClick={() => (next ? followSuggestion(next) : takeStep(lab, action!))}
         >
           {next?.label ?? STEP_LABELS[action!]}
         </button>

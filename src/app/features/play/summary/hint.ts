@@ -8,7 +8,7 @@ import { listButtons } from '../../../../scenario/play-faults.ts'
 import { isTunable } from '../../../../scenario/scenario.ts'
 import { canTune } from '../../../state/run/tuning.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
-import type { Session } from '../../../state/session/session.ts'
+import { type Session, selectGuide } from '../../../state/session/session.ts'
 
 /** The experiment, and then what the hint suggests after it. */
 export type HintStage = 'experiment' | 'without' | 'tune' | 'done'
@@ -104,7 +104,8 @@ function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress, 
   return `An earlier, longer **${getParam(lab, oldTimer!).label}** may have delayed this step`
 }
 
-function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Session, isStacked: boolean): string {
+/** Words the present step: "2 of 2: Press **Restore backend**, and watch probes close the breaker." */
+export function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Session, isStacked: boolean): string {
   const { done, gesture, isBlocked, isEnding, isRepeat, isRestoring, miss } = progress
   const { steps } = lab.play!.experiment!
   const { watch } = steps[done]!
@@ -139,12 +140,25 @@ function hasActedSince({ period }: ExperimentProgress, { frame }: Session): bool
   return frame.scenario.acts.some(({ at }) => at > period.end && at <= frame.position.time)
 }
 
+/** Whether the guide has stopped the run for a step. Its stop is then the one place to read, and has the buttons. */
+export function isAtStep(session: Session): boolean {
+  const guide = selectGuide(session)
+  return guide?.stop !== undefined && guide.step !== undefined
+}
+
+function describeStoppedStep(lab: AnyLab, session: Session): string {
+  const { step = 0, stop } = selectGuide(session) ?? {}
+  const steps = lab.play?.experiment?.steps ?? []
+  return `${step + 1} of ${steps.length}: ${stop?.end || !stop?.beat ? 'You watched' : 'Now watch'} ${steps[step]?.watch}.`
+}
+
 /** Says what to do next or what the experiment showed. Returns undefined if the page is not following an experiment. */
 export function describeHint(stage: HintStage, lab: AnyLab, session: Session, isStacked = false): string | undefined {
   if (session.comparison.kind === 'settings')
     return 'Drag a setting. Your run takes it from the start, and keeps it when you end the comparison.'
   const progress = selectExperiment(session)
   if (!progress) return undefined
+  if (isAtStep(session)) return describeStoppedStep(lab, session)
   if (stage === 'done') return 'Try another fault and ask **Why?**, or **Share** this run.'
   const { conclusion, period } = progress
   if (conclusion === undefined) return describeStep(lab, progress, session, isStacked)

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef } from 'react'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { useSize } from '../../../../view/use-width.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
-import { selectWalkthrough } from '../../../state/session/session.ts'
+import { selectSubject } from '../../../state/session/session.ts'
 import { useTrackedPath } from '../../../state/session/tracked-path.ts'
 import { paceTrackedPath } from './pace.ts'
 
@@ -34,8 +34,8 @@ export function TrackedMarker({ noun }: { readonly noun: string }) {
 export function ActorMarker() {
   const layer = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(layer)
-  const object = useDisplayedRun((run) => (selectWalkthrough(run)?.subject ?? run.frame?.step)?.object)
-  const isBeat = useDisplayedRun((run) => selectWalkthrough(run) !== undefined)
+  const object = useDisplayedRun((run) => (selectSubject(run) ?? run.frame?.step)?.object)
+  const isBeat = useDisplayedRun((run) => selectSubject(run) !== undefined)
   const playing = useDisplayedRun((state) => state.playing)
   const frame = useDisplayedRun((state) => object && state.frame)
   useEffect(() => {

@@ -1,5 +1,5 @@
 import './walkthrough.css'
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef } from 'react'
 import { formatCount } from '../../../../base/units.ts'
 import { getPresetSpeed } from '../../../state/run/playback-rate.ts'
 import { findFirstBeat } from '../../../state/run/walkthrough/chapters.ts'
@@ -13,6 +13,7 @@ import {
 } from '../../../state/run/walkthrough/player.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
+import { TextAnnouncer } from '../../../ui/TextAnnouncer.tsx'
 import { Explained } from '../../../ui/terms/Explained.tsx'
 import { GainExample } from './GainExample.tsx'
 
@@ -93,23 +94,6 @@ function EarlierActions({ onPress }: { readonly onPress: () => void }) {
   )
 }
 
-/** Milliseconds that a screen reader needs to notice a new live region. */
-const ANNOUNCE_DELAY = 200
-
-/** Announces a beat as plain text. From the visible sentence, Orca would read each marked term a second time. */
-function BeatAnnouncer({ text = '' }: { readonly text: string | undefined }) {
-  const [announced, setAnnounced] = useState('')
-  useEffect(() => {
-    const timer = setTimeout(() => setAnnounced(text.replaceAll('**', '')), ANNOUNCE_DELAY)
-    return () => clearTimeout(timer)
-  }, [text])
-  return (
-    <p className="unseen" aria-live="polite" aria-atomic>
-      <span key={announced}>{announced}</span>
-    </p>
-  )
-}
-
 /** The beat's sentence and the walkthrough's buttons, in place of the caption and playback. */
 export default function WalkthroughBar() {
   const { index, text, titles } = useWalkthrough()
@@ -130,7 +114,7 @@ export default function WalkthroughBar() {
         {text === undefined ? <Progress /> : <GainExample />}
         {text !== undefined && <EarlierActions onPress={showFirstBeat} />}
       </div>
-      <BeatAnnouncer text={text && `${text} ${place}.${isAtEnd ? ' Done returns to your run.' : ''}`} />
+      <TextAnnouncer text={text && `${text} ${place}.${isAtEnd ? ' Done returns to your run.' : ''}`} />
       <div className="walkthrough-buttons">
         <button type="button" className="button" aria-disabled={index === 0} onClick={showPreviousBeat}>
           Back

@@ -13,14 +13,14 @@ export const preloadWalkthrough = (): void => void Promise.allSettled([loadPlaye
 export const showWalkthrough: typeof openWalkthrough = (request) =>
   openWalkthrough(request, Promise.allSettled([WalkthroughBar.preload()]))
 
-/** Opens the walkthrough of the latest incident. It keeps its place, and lights up with the run's first action. */
+/** Opens the walkthrough of the latest incident. Its place is empty until there is one. */
 export function WalkthroughButton() {
-  const hasActed = useSession(({ frame }) => frame?.scenario.acts.some(({ at }) => at <= frame.end.time))
+  const hasIncident = useSession(({ frame }) => frame?.hasIncident === true)
   return (
     <button
       type="button"
       className="button walkthrough-button"
-      data-ready={hasActed}
+      data-ready={hasIncident}
       onPointerEnter={preloadWalkthrough}
       onClick={() => void showWalkthrough()}
     >

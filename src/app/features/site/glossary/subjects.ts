@@ -16,7 +16,7 @@ export interface Subject extends Omit<GlossaryTerm, 'labs'> {
 }
 
 const PICTURES = '.overview-system, .without-picture'
-const TEXTS = `${PICTURES}, .caption-text, .hint-box, .walkthrough-text, .main-group > h3`
+const TEXTS = `${PICTURES}, .caption-text, .hint-box, .walkthrough-text, .guide-text, .main-group > h3`
 
 /** Returns the button over a picture's object, unless it shows the name of its action. */
 function findUnlabelledButton(target: Element): HTMLElement | undefined {

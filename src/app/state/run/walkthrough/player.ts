@@ -24,8 +24,8 @@ import { playToBeat } from './travel.ts'
 export interface WalkthroughRequest {
   /** A time in the incident, or `true` for the latest, as in a link. */
   readonly incident?: string
-  /** The index of the beat to open, in place of the main chapter's first. `without` plays to the last. */
-  readonly beat?: number | 'without' | undefined
+  /** The index of the beat to open, in place of the main chapter's first. */
+  readonly beat?: number | undefined
   /** An earlier start for the comparison, as in a link. An experiment can have several incidents. */
   readonly since?: string | undefined
   /** The reader did not perform the actions. */
@@ -79,7 +79,7 @@ class Player {
     useWalkthrough.setState({ incident, titles: [...incident.beats.map(({ title }) => title), last] })
     zoomTo(rangeBetween(incident.from, incident.to, this.#lab.sampleInterval))
     const opening = findFirstBeat(incident.chapters, incident.mainChapter ?? 0)
-    await (beat === 'without' ? this.show(incident.beats.length, true) : this.show(beat ?? opening, false))
+    await this.show(beat ?? opening, false)
     // The comparison is computed while the user reads, and does not delay the first beat.
     if (!this.#loan.signal.aborted) void this.#compare(incident, frame)
   }

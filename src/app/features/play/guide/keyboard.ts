@@ -1,0 +1,56 @@
+import { type RefObject, useEffect, useLayoutEffect } from 'react'
+import type { Stop } from '../../../../worker/protocol.ts'
+import { play } from '../../../state/run/playback.ts'
+import { useSession } from '../../../state/session/session.ts'
+
+/** Losing the focus would close these, or end what the user is typing or dragging. */
+const BUSY =
+  'dialog *, .menu-list *, textarea, [contenteditable], [role="slider"], input:not([type="radio"], [type="checkbox"])'
+
+/** What had the focus at the latest action. If something else has it now, the user has moved on by choice. */
+let actedWith: Element | null = null
+let isUsingKeys = false
+
+useSession.subscribe(({ past }, before) => {
+  if (past !== before.past) actedWith = document.activeElement
+})
+for (const type of ['keydown', 'pointerdown'])
+  addEventListener(type, () => {
+ isUsingKeys = type === 'keydown'
+ }, { capture: true })
+
+function canTakeFocus(): boolean {
+  const focused = document.activeElement
+  if (!focused || focused === document.body || focused.id === 'main') return !document.querySelector('dialog[open]')
+  // The pointer may have opened its list of options again.
+  if (focused.matches('select') && !isUsingKeys) return false
+  return focused === actedWith && !focused.matches(BUSY)
+}
+
+function continueOnEscape({ defaultPrevented, key }: KeyboardEvent): void {
+  if (key === 'Escape' && !defaultPrevented && !document.querySelector('dialog[open], .menu-list, :popover-open'))
+    play()
+}
+
+/**
+ * Moves the focus to Continue at a stop, because Space or Enter would otherwise press the fault's button again.
+ * Escape continues from anywhere. When the bar goes, the stage takes the focus, where Space only pauses.
+ */
+export function useStopKeyboard(
+  bar: RefObject<HTMLElement | null>,
+  button: RefObject<HTMLElement | null>,
+  stop: Stop | undefined,
+): void {
+  useEffect(() => {
+    if (!stop) return undefined
+    if (canTakeFocus()) button.current?.focus({ preventScroll: true })
+    addEventListener('keydown', continueOnEscape)
+    return () => removeEventListener('keydown', continueOnEscape)
+  }, [button, stop])
+  useLayoutEffect(() => {
+    const element = bar.current
+    return () => {
+      if (element?.contains(document.activeElement)) document.getElementById('main')?.focus({ preventScroll: true })
+    }
+  }, [bar])
+}

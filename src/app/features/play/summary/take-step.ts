@@ -1,0 +1,53 @@
+// What the buttons of the hint and of the guide do.
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { showResultsTab } from '../../../state/page/panels.ts'
+import { startOver } from '../../../state/routing/choose-preset.ts'
+import { useBandDrag } from '../../../state/run/band-drag.ts'
+import { compare } from '../../../state/run/compare.ts'
+import { pause, play, showWholeRun } from '../../../state/run/playback.ts'
+import { setParam, triggerAction } from '../../../state/run/run.ts'
+import { compareSettings } from '../../../state/run/tuning.ts'
+import { selectExperiment } from '../../../state/session/experiment.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { showWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
+import type { StepAction, Suggestion } from './hint.ts'
+import { useHintStage } from './store.ts'
+
+export function takeStep(lab: AnyLab, action: StepAction): void {
+  const gesture = selectExperiment(useSession.getState())?.gesture
+  if (action === 'wait') return
+  if (action === 'restart') startOver(lab)
+  else if (gesture && action !== 'resume') {
+    if ('press' in gesture) void triggerAction(gesture.press)
+    else setParam(gesture.set, gesture.to)
+  }
+  play()
+}
+
+function pointAtBands(): void {
+  showWholeRun(true)
+  pause()
+  showResultsTab('charts')
+  useBandDrag.setState({ isKnown: true, isPointedAt: true })
+}
+
+/** Opens the walkthrough of the conclusion's incident, after which the hint moves on. */
+function showIncident(): void {
+  const period = selectExperiment(useSession.getState())?.period
+  useHintStage.setState('tune', true)
+  void showWalkthrough(period && { incident: String(period.end), since: String(period.start) })
+}
+
+export function followSuggestion(suggestion: Suggestion): void {
+  if (suggestion.kind === 'tune')
+    document
+      .querySelector<HTMLElement>(
+        `[data-param="${suggestion.setting}"] :is([type="range"], [role="switch"], input:checked, select)`,
+      )
+      ?.focus()
+  else if (suggestion.kind === 'without')
+    compare({ kind: useSession.getState().frame?.outcome?.isOff ? 'restored' : 'without' })
+  else if (suggestion.kind === 'walkthrough') showIncident()
+  else if (suggestion.kind === 'edit') pointAtBands()
+  else compareSettings()
+}
