@@ -1,5 +1,6 @@
 import { type BrowserContext, type BrowserContextOptions, test as base, type Page } from '@playwright/test'
 import { installClock } from './lockstep.ts'
+import { chooseNoStops } from './page.ts'
 
 /** A page that consecutive tests share. */
 interface SharedPage {
@@ -47,6 +48,7 @@ async function openSharedPage(context: BrowserContext): Promise<SharedPage> {
   keepFileOnGoto(context)
   await installClock(context)
   await overlayPhoneScrollbars(context)
+  await chooseNoStops(context)
   const page = await context.newPage()
   const shared: SharedPage = { page, scripts: [], isSpent: false }
   const spend = (): void => {
@@ -87,8 +89,8 @@ export const testInRealTime = base.extend<object, { pool: Map<string, SharedPage
   pool: [({ browser: _ }, use) => use(new Map()), { scope: 'worker' }],
 })
 
-/** Playwright's `test`, with playback in lockstep. It is for tests of loading, which need an empty cache. */
-export const testUncached = testInRealTime.extend({
+/** Playwright's `test`, with playback in lockstep, for a user who has never been here. The guide stops the run. */
+export const testOnFirstVisit = testInRealTime.extend({
   async context({ context }, use) {
     keepFileOnGoto(context)
     await installClock(context)
@@ -97,9 +99,17 @@ export const testUncached = testInRealTime.extend({
   },
 })
 
+/** Like `testOnFirstVisit`, for a user who chose "Play without stops". It is for tests of loading, which need an empty cache. */
+export const testUncached = testOnFirstVisit.extend({
+  async context({ context }, use) {
+    await chooseNoStops(context)
+    await use(context)
+  },
+})
+
 /**
  * Like `testUncached`, except that consecutive tests share a page, so that the site's scripts are already downloaded and
- * compiled. Each test still starts on a blank page with empty storage.
+ * compiled. Each test still starts on a blank page with only that choice in storage.
  */
 export const test = testInRealTime.extend({
   async context({ browser, pool, viewport, colorScheme, reducedMotion, hasTouch, isMobile, permissions }, use, info) {

@@ -108,6 +108,16 @@ export function collectErrors(page: Page): readonly string[] {
 /** Every preset as `lab/key`. The golden runs name them all, so that no lab needs to be loaded. */
 const presets = Object.keys(JSON.parse(readFileSync('tests/golden.json', 'utf8'))).map((name) => name.split('/'))
 
+/** Makes the user one who chose "Play without stops" in an earlier visit. A browser that has other data is left as it is. */
+export async function chooseNoStops(page: Page | BrowserContext): Promise<void> {
+  await page.addInitScript(() => {
+    // A blank page has no storage, and an embed must not touch it.
+    if (location.protocol !== 'http:' || window !== top || location.hash.startsWith('#/embed')) return
+    const key = `setpoint.preferences ${new URL('.', location.href).pathname}`
+    if (localStorage.length === 0) localStorage.setItem(key, JSON.stringify({ playsWithoutStops: true }))
+  })
+}
+
 /** Marks every scenario as seen, so that runs do not stop at their pause points. */
 export async function skipPausePoints(page: Page | BrowserContext): Promise<void> {
   const seenIn = (id: string) => Object.fromEntries(presets.filter(([lab]) => lab === id).map(([, key]) => [key, true]))

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Locator } from '@playwright/test'
 import { decodeFrames } from 'modern-gif'
-import { testUncached as test } from './fixtures.ts'
+import { testOnFirstVisit as test } from './fixtures.ts'
 import { runFor, runUntil } from './lockstep.ts'
 import { button, collectErrors, dragSlider, eventOf, runPast, selectSpeed, shownDigest } from './page.ts'
 
@@ -31,9 +31,16 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   await expect(button(page, 'Take backend down')).toHaveAttribute('data-marked')
   await button(page, 'Take backend down').click()
   await runUntil(page, page.locator('.overview-diagram .d-value', { hasText: /[1-4]\sso\sfar/ }))
-  await runUntil(page, () => page.locator('.overview-diagram .d-current[data-state="open"]').isVisible())
+  const stop = page.locator('.guide-sentence')
+  await runUntil(page, stop)
+  await expect(stop).toContainText('timed out')
+  await button(page, 'Continue').click()
+  await runUntil(page, stop.getByText('opened'))
+  await expect(page.locator('.overview-diagram .d-current[data-state="open"]')).toBeVisible()
   const chart = page.locator('#results-column [data-chart="outcomes"]')
   await expect(chart).toBeInViewport({ ratio: 1 })
+
+  await button(page, 'Play without stops').click()
   await runFor(page, 500)
   await button(page, 'Previous transition').click()
   await expect(button(page, 'Play')).toBeVisible()

@@ -15,9 +15,13 @@ useSession.subscribe(({ past }, before) => {
   if (past !== before.past) actedWith = document.activeElement
 })
 for (const type of ['keydown', 'pointerdown'])
-  addEventListener(type, () => {
- isUsingKeys = type === 'keydown'
- }, { capture: true })
+  addEventListener(
+    type,
+    () => {
+      isUsingKeys = type === 'keydown'
+    },
+    { capture: true },
+  )
 
 function canTakeFocus(): boolean {
   const focused = document.activeElement

@@ -19,7 +19,9 @@ export function useGuide(lab: AnyLab | undefined): void {
   useEffect(() => {
     if (!id) return undefined
     const controller = new AbortController()
-    afterFirstPicture(() => Promise.all([loadModule(() => import('../../../state/run/guide/index.ts')), GuideBar.preload()])).then(
+    afterFirstPicture(() =>
+      Promise.all([loadModule(() => import('../../../state/run/guide/index.ts')), GuideBar.preload()]),
+    ).then(
       ([{ startGuide }]) => startGuide(controller.signal),
       () => undefined,
     )

@@ -14,6 +14,9 @@ import { describeHint, isAtStep, isGestureInView, STEP_LABELS, selectStepAction,
 import { useHintStage } from './store.ts'
 import { followSuggestion, takeStep } from './take-step.ts'
 
+/** An answer with more characters uses a smaller font. */
+const LONG = 185
+
 /** Pauses, and zooms the charts to the period of the conclusion, with a tenth of it on each side. */
 function frameConclusion(): void {
   const period = selectExperiment(useSession.getState())?.period
@@ -26,7 +29,7 @@ function frameConclusion(): void {
 
 /**
  * A box of fixed size with the experiment's present step, below the mechanism's definition.
- * It ends with the conclusion and a button for what to try next. A lab without an experiment shows `fallback`.
+ * The answer then takes the whole box, with a button for what to try next. A lab without an experiment shows `fallback`.
  */
 export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fallback: string | undefined }) {
   const stage = useHintStage()
@@ -58,10 +61,10 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   const needsButton = next !== undefined || (action === 'restore' && !isInView)
   return (
     <div ref={root} className="play-hint" data-steps={asksForControl || undefined} data-next={next?.kind}>
-      <h3 className="headline">
-        <Explained text={lab.play?.experiment?.purpose ?? lab.question} />
+      <h3 className={next ? 'headline unseen' : 'headline'}>
+        {next ? lab.question : <Explained text={lab.play?.experiment?.purpose ?? lab.question} />}
       </h3>
-      <p id="play-hint-text" className={next && 'play-conclusion'}>
+      <p id="play-hint-text" className={next && 'play-conclusion'} data-long={(text?.length ?? 0) > LONG || undefined}>
         <Explained text={text ?? fallback ?? ''} />
         {next && hasPeriod && (
           <button

@@ -1,0 +1,100 @@
+import { expect, type Page } from '@playwright/test'
+import { testOnFirstVisit as test } from './fixtures.ts'
+import { findCutParts, findPoorTargets, measureControls } from './in-view.ts'
+import { runFor, runUntil } from './lockstep.ts'
+import { button, clockOf, collectErrors, expectAccessible, openLab, openTool, runPast } from './page.ts'
+import { TOUCH_PHONE } from './windows.ts'
+
+const guideOf = (page: Page) => page.getByRole('region', { name: 'Guide' })
+const sentenceOf = (page: Page) => page.locator('.guide-sentence')
+
+/** Opens Play, and waits until the worker has the guide's code. */
+async function openPlay(page: Page, lab: string): Promise<void> {
+  const isLoaded = page.waitForResponse(/\/look-ahead-/)
+  await openLab(page, `/${lab}/play`)
+  await isLoaded
+  await runFor(page, 2000)
+}
+
+async function expectStop(page: Page, text: string | RegExp): Promise<void> {
+  await runUntil(page, sentenceOf(page))
+  await expect(sentenceOf(page)).toContainText(text)
+  await expect(button(page, 'Play')).toBeVisible()
+}
+
+test('the keyboard follows the breaker’s experiment to its answer, and each stop is announced once', async ({
+  page,
+}) => {
+  const errors = collectErrors(page)
+  await openPlay(page, 'circuit-breaker')
+  const places = await measureControls(page)
+  await expect(page.locator('.walkthrough-button')).toBeHidden()
+  await button(page, 'Take backend down').press('Enter')
+  for (const [index, text] of ['timed out', 'opened'].entries()) {
+    await expectStop(page, text)
+    await expect(button(page, 'Continue')).toBeFocused()
+    await expect(page.locator('[aria-live="polite"]', { hasText: /\w/ })).toHaveText([
+      new RegExp(`${text}.* Stop ${index + 1} of 3`),
+    ])
+    expect(await measureControls(page)).toEqual(places)
+    await page.keyboard.press('Space')
+  }
+
+  await runUntil(page, page.locator('.guide-next'))
+  await expect(guideOf(page)).toContainText('Step 2 of 2: Press Restore backend')
+  await expect(page.locator('.play-hint')).toContainText('1 of 2')
+  await expect(button(page, 'Restore backend')).toHaveAttribute('data-marked')
+  await expectAccessible(page)
+  await page.keyboard.press('Shift+Tab')
+  await page.keyboard.press('Enter')
+  await expectStop(page, 'half-open')
+
+  await page.reload()
+  await expectStop(page, 'half-open')
+  await page.keyboard.press('Escape')
+  await expectStop(page, 'closed')
+  await page.keyboard.press('Enter')
+  await runUntil(page, guideOf(page).getByRole('heading'))
+  await expect(guideOf(page).getByRole('heading')).toContainText('When should a client stop calling')
+  await button(page, 'See it without the breaker').press('Enter')
+  await expect(page.locator('.comparison-table')).toBeVisible()
+
+  await button(page, 'Start over').click()
+  await openTool(page, 'Play with stops')
+  expect(errors).toEqual([])
+})
+
+test('Play without stops holds in another lab and after a reload, until Tools undoes it', async ({ page }) => {
+  await openPlay(page, 'circuit-breaker')
+  await button(page, 'Take backend down').click()
+  await expectStop(page, 'timed out')
+  await button(page, 'Play without stops').click()
+  await expect(page.locator('.caption .walkthrough-button')).toBeVisible()
+
+  await openLab(page, '/distributed-lock/play')
+  await page.reload()
+  await runPast(page, 1000)
+  await button(page, 'Pause the holder').click()
+  await runPast(page, (await clockOf(page)) + 5000)
+  await openTool(page, 'Play with stops')
+  await button(page, 'Crash the holder').click()
+  await expectStop(page, /crash/)
+})
+
+test.describe('on a phone', () => {
+  test.use(TOUCH_PHONE)
+
+  test('the guide’s own buttons lead to the answer without scrolling', async ({ page }) => {
+    await openPlay(page, 'rate-limiting')
+    await button(page, 'Do it').tap()
+    for (;;) {
+      await runUntil(page, sentenceOf(page))
+      expect(await findCutParts(page, ['.guide', '.guide-text', '.play-button'])).toEqual([])
+      expect(await findPoorTargets(page)).toEqual([])
+      if (await guideOf(page).getByRole('heading').isVisible()) break
+      await guideOf(page).locator('.primary').tap()
+    }
+    await button(page, 'Open the lesson').tap()
+    await expect(page.locator('[data-step-screen]')).toBeVisible()
+  })
+})
