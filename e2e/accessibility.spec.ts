@@ -155,6 +155,9 @@ test('a new page focuses its heading, and the main parts of a lab are five keys 
   await page.keyboard.press('Tab')
   await expect(button(page, 'Skip to controls')).toBeInViewport({ ratio: 1 })
   await expect(page.locator(':focus')).toHaveAccessibleDescription(/shortcuts/)
+  // The walkthrough is offered once there is an incident.
+  await page.locator('.fault-button').first().press('Enter')
+  await button(page, 'Show me what happened').waitFor()
   // This collapses the controls.
   await page.keyboard.press('v')
   for (const size of [LAPTOP, PHONE]) {
