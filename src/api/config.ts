@@ -7,10 +7,12 @@ import type { ImportQuestion } from '../contract/tools.ts'
 import { joinFiles, locateInFiles, type ProjectFile } from '../formats/syntax/project.ts'
 import { type RenderedExport, renderExport } from '../scenario/config/export.ts'
 import { findImporters, importText, isOversized, loadImporters, mayBelongElsewhere } from '../scenario/config/import.ts'
+import { findMatchingLab, type MatchingLab } from '../scenario/config/matching-lab.ts'
 import { areAllComplete, describeSkipped, selectFiles } from '../scenario/config/project-files.ts'
 import { applyDependentLimits } from '../scenario/dependent-limits.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { toIntervention } from '../scenario/run.ts'
+import { encodeShortLink } from '../scenario/sharing/codec.ts'
 import { SetpointError } from './error.ts'
 import { suggestionSuffix } from './notation.ts'
 import type { RunRequest } from './request.ts'
@@ -31,6 +33,9 @@ function describeQuestion({ answers, text }: ImportQuestion): string {
   return `${text} Choose with --import ${options.join(', or ')}.`
 }
 
+const describeMatchingLab = ({ advice, lab, scenario, summary }: MatchingLab): string =>
+  `${summary} ${advice} Start from this link: #${encodeShortLink({ scenario, breakpoints: [] }, lab)}`
+
 /** Runs the lab's importers. If none can read the text, throws `SetpointError` and names a lab that can. */
 export async function readConfig(
   { lab, notation }: RunRequest,
@@ -45,6 +50,8 @@ export async function readConfig(
     const [other] = await findImporters(text, others)
     if (other)
       throw invalidConfig(`${label} contains ${other.what}: import it with ${notation.options.lab} ${other.lab.id}.`)
+    const matching = read.cause === 'syntax' ? findMatchingLab(text, [lab, ...others]) : undefined
+    if (matching) throw invalidConfig(`${label}: ${describeMatchingLab(matching)}`)
     if (importers.length === 0) throw invalidConfig(`${label}: ${lab.id} does not support imports.`)
     const [, line] = /\bline (\d+)/i.exec(read.failed) ?? []
     throw invalidConfig(`${label}: ${locateInFiles(read.failed, text)}`, line === undefined ? undefined : Number(line))

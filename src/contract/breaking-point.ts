@@ -41,6 +41,10 @@ export interface BreakingPoint<V extends ParamValues = ParamValues> {
   /** What a quantity without a unit counts: "items". */
   readonly noun?: string
   readonly quantity: Quantity<keyof V & string>
+  /** A value that production meets now and then. It only orders the results: the limit that it strains most is first. */
+  readonly typical: number
+  /** Set if a working mechanism must break at the harshest value. It says why nothing broke, in place of "holds". */
+  readonly ifNothingBreaks?: string
   /** Set if the same value fails in some runs and not in others. The search then takes coarser steps and more trials. */
   readonly isByChance?: true
   /** The settings that may decide the result. It names those that do so in a test. */

@@ -66,7 +66,17 @@ describe('an error gives one cause', () => {
     ['health-checks', 'livenessProbe:\n\tperiodSeconds: 3', 'Line 2 is not valid YAML: a tab is used as indentation.'],
     ['thundering-herd', 'class A {\n  private int size;\n}', /^No Cache-Control/],
     ['thundering-herd', 'HTTP/1.1 200 OK\nCache-Control: max-age=soon', /^Line 2: max-age must be/],
-    ['thundering-herd', 'backend web\n  balance roundrobin\n', /^HAProxy configuration is not supported/],
+    ['thundering-herd', 'backend web\n  balance roundrobin\n', /^HAProxy settings are not read, but the lab “Health/],
+    [
+      'health-checks',
+      'server a 10.0.0.1:80 check inter 2000 fall 2',
+      /Enter inter as “Active check interval” and fall as “Unhealthy threshold”\. .* #\/health-checks\/play\?.*lbRules=haproxy/,
+    ],
+    [
+      'circuit-breaker',
+      'hystrix.command.default.circuitBreaker.requestVolumeThreshold=10',
+      /Enter requestVolumeThreshold as “Minimum calls”\. .* #\/circuit-breaker\/play\?.*profile=hystrix.*minimumCalls=20/,
+    ],
   ])('%s: %j', async (lab, text, message) => {
     expect(await importInto(lab, text)).toEqual(rejected(message))
   })

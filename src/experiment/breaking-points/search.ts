@@ -9,6 +9,7 @@ import { PLAY } from '../../contract/play.ts'
 import {
   type BreakingPointResult,
   type FailingValue,
+  findFailingValue,
   isLessWorse,
   sortBreakingPoints,
   type TestedValue,
@@ -115,6 +116,7 @@ function* searchPoint(subject: Subject, maxSteps: number): Work<BreakingPointRes
     quantity: point.quantity,
     unit: unitOf(lab, point.quantity),
     noun: point.noun,
+    typical: point.typical,
     range: [mildest, harshest],
     holds: null,
     breaks: null,
@@ -129,12 +131,14 @@ function* searchPoint(subject: Subject, maxSteps: number): Work<BreakingPointRes
     if (values.length < 2) throw new UnfinishedTrialError('These settings are beyond what a trial can test.')
     const allowance = { steps: maxSteps }
     const found = yield* findValues(subject, values, allowance)
+    if (point.ifNothingBreaks && !findFailingValue(found))
+      return { ...unanswered, status: 'inapplicable', reason: point.ifNothingBreaks }
     return {
       ...unanswered,
       ...found,
       ...(yield* findCauses(subject, found, allowance)),
       status: 'searched',
-      failure: describeFailure(subject, (found.breaks ?? found.breaksSometimes)?.value ?? harshest),
+      failure: describeFailure(subject, findFailingValue(found)?.value ?? harshest),
       range: [values[0] ?? mildest, values.at(-1) ?? harshest],
     }
   } catch (error) {
@@ -145,8 +149,8 @@ function* searchPoint(subject: Subject, maxSteps: number): Work<BreakingPointRes
 
 /** Notes the harshest of a run's values that is beyond the limit. One that is milder than any searched is not. */
 function withExcess(result: BreakingPointResult, present: readonly number[]): BreakingPointResult {
-  const { breaks, breaksSometimes, holds, range } = result
-  if (!breaks && !breaksSometimes) return result
+  const { holds, range } = result
+  if (!findFailingValue(result)) return result
   const sign = isLessWorse(result) ? -1 : 1
   const isBeyond = (value: number): boolean =>
     value > 0 && (holds ? sign * value > sign * holds.value : sign * value >= sign * range[0])

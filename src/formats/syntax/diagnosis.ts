@@ -4,6 +4,13 @@ import { HELM_TEMPLATE, readYaml } from './yaml.ts'
 
 const RESILIENCE4J = '(?:CircuitBreaker|RateLimiter|Retry|TimeLimiter|Bulkhead)'
 
+/** Matches `hystrix.command.default.…`, the annotation, or a key without its prefix: `circuitBreaker.requestVolumeThreshold`. */
+export const HYSTRIX =
+  /^[ \t]*hystrix(?:\.command\.|:)|@Hystrix(?:Command|Property)\b|\bcircuitBreaker\.(?:requestVolumeThreshold|sleepWindowInMilliseconds)\b/m
+/** Matches the first lines of a section, or a server's check: `check inter 2000 fall 2`. */
+export const HAPROXY =
+  /^[ \t]*(?:backend|frontend|listen) [\w.-]+[ \t]*\r?\n[ \t]+(?:bind|mode|balance|server|option|timeout) |\b(?:check|default-server)[ \t]+(?:inter|fall|rise)[ \t]+\d/m
+
 /** Formats that users are likely to try but that no importer reads, each with what to import instead. */
 const unsupported: readonly (readonly [pattern: RegExp, message: string])[] = [
   [/^PK.{4}[\s\S]{0,2000}\.xml/s, 'Spreadsheet workbooks are not supported. Save the sheet as CSV.'],
@@ -28,13 +35,10 @@ const unsupported: readonly (readonly [pattern: RegExp, message: string])[] = [
     'Polly v7 policies are not supported. Import Polly v8 options (CircuitBreakerStrategyOptions).',
   ],
   [
-    /^[ \t]*hystrix(?:\.command\.|:)|@HystrixCommand\b/m,
+    HYSTRIX,
     'Hystrix settings are not supported. Import the equivalent resilience4j settings as Spring Boot YAML or properties.',
   ],
-  [
-    /^[ \t]*(?:backend|frontend|listen) [\w.-]+[ \t]*\r?\n[ \t]+(?:bind|mode|balance|server|option|timeout) /m,
-    'HAProxy configuration is not supported. Import the equivalent NGINX or Envoy configuration.',
-  ],
+  [HAPROXY, 'HAProxy configuration is not supported. Import the equivalent NGINX or Envoy configuration.'],
   [
     /\bfrom ['"]k6(?:\/http)?['"]|^from locust import/m,
     'Load test scripts are not supported. Run the test and import its results as CSV.',

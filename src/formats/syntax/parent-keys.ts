@@ -4,10 +4,13 @@ import { cleanPastedText } from './pasted.ts'
 /** Stands for a key that the user names, such as that of a resilience4j instance. */
 const NAME = 'myService'
 const HPA = ['apiVersion: autoscaling/v2', 'kind: HorizontalPodAutoscaler']
+const DEPLOYMENT = ['kind: Deployment']
 
 interface Section {
   /** Keys that identify it, in lower case and without hyphens. */
   readonly keys: RegExp
+  /** What the text must also have, if the keys are common words. */
+  readonly needs?: RegExp
   /** Each place where it can stand. A key lists its alternatives with `|`, and the first is added. */
   readonly paths: readonly string[]
   /** The first lines of the Kubernetes object that has it. */
@@ -28,7 +31,9 @@ const SECTIONS: readonly Section[] = [
   { keys: /^(min|max)replicas$/, paths: ['spec'], kind: HPA },
   { keys: /^scale(up|down)$/, paths: ['spec.behavior'], kind: HPA },
   { keys: /^stabilizationwindowseconds$/, paths: ['spec.behavior.scaleDown', 'spec.behavior.scaleUp'], kind: HPA },
-  { keys: /^max(surge|unavailable)$/, paths: ['spec.strategy.rollingUpdate'], kind: ['kind: Deployment'] },
+  { keys: /^max(surge|unavailable)$/, paths: ['spec.strategy.rollingUpdate'], kind: DEPLOYMENT },
+  { keys: /^type$/, needs: /\btype: *["']?(Recreate|RollingUpdate)\b/, paths: ['spec.strategy'], kind: DEPLOYMENT },
+  { keys: /^(minready|progressdeadline)seconds$/, paths: ['spec'], kind: DEPLOYMENT },
   { keys: /^(initialdelay|period)seconds$/, paths: ['livenessProbe', 'readinessProbe', 'startupProbe'] },
 ]
 
@@ -72,13 +77,22 @@ function complete(
   return [{ parents: [head.at(-1), missing.join('.')].filter(Boolean).join(', '), text: lines.join('\n') }]
 }
 
-/** Returns each way to add the parent keys that a snippet lacks. It is empty for a complete or an unknown text. */
-export function addParentKeys(input: string): readonly Completion[] {
+function completeSection(input: string, sections: readonly Section[]): readonly Completion[] {
   const text = input.length > MAX_LENGTH ? '' : cleanPastedText(input)
   const keyPaths = listKeyPaths(text)
-  for (const { keys, kind, paths } of SECTIONS) {
-    const found = keyPaths.find((path) => keys.test(path.at(-1)!))
+  for (const { keys, kind, needs, paths } of sections) {
+    const found = needs?.test(text) === false ? undefined : keyPaths.find((path) => keys.test(path.at(-1) ?? ''))
     if (found) return paths.flatMap((path) => complete(text, found.slice(0, -1), path, kind))
   }
   return []
 }
+
+/** Returns each way to add the parent keys that a snippet lacks. It is empty for a complete or an unknown text. */
+export const addParentKeys = (input: string): readonly Completion[] => completeSection(input, SECTIONS)
+
+/** Returns the Deployment of which a snippet such as `strategy:` with `type: Recreate` is a part, if it is one. */
+export const completeDeployment = (input: string): Completion | undefined =>
+  completeSection(
+    input,
+    SECTIONS.filter(({ kind }) => kind === DEPLOYMENT),
+  )[0]

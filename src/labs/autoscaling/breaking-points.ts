@@ -49,6 +49,7 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
       question: 'How steep may a sudden surge be?',
       subject: 'A surge of',
       quantity: { kind: 'argument', act: 'surge', key: 'factor' },
+      typical: 5,
       settings: ['minInstances', 'maxInstances', 'evaluatePeriod', 'periodsHigh', 'addStep', 'hpaUpWindow'],
       circumstances: ['rate', 'startUp', 'capacity'],
       range: () => [1.2, 100],
@@ -64,6 +65,7 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
       question: 'How high may a lasting load be?',
       subject: 'With a fleet that has had time to grow, a load of',
       quantity: { kind: 'setting', key: 'rate' },
+      typical: 2000,
       settings: ['maxInstances'],
       circumstances: ['capacity'],
       range: (values) => [

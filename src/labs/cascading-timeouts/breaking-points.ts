@@ -37,6 +37,7 @@ export const breakingPoints: LabBreakingPoints<ChainParams> = {
       question: 'How long may the backend be down?',
       subject: 'An outage of',
       quantity: { kind: 'length', act: 'stop' },
+      typical: MINUTE,
       settings,
       circumstances: ['arrivalRate', 'serviceTime'],
       whyNot: ({ arrivalRate }) => (arrivalRate > 0 ? undefined : 'There are no requests to recover.'),
@@ -51,6 +52,7 @@ export const breakingPoints: LabBreakingPoints<ChainParams> = {
       question: 'At how high a load does the system still recover?',
       subject: 'Within the backend’s capacity, a load of',
       quantity: { kind: 'setting', key: 'arrivalRate' },
+      typical: 5,
       settings,
       circumstances: ['serviceTime'],
       // Beyond the capacity, a few successes in a row would pass for a recovery.

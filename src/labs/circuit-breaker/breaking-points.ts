@@ -32,7 +32,8 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       question: 'How low may the traffic be?',
       subject: 'Traffic',
       quantity: { kind: 'setting', key: 'arrivalRate' },
-      settings: tripSettings,
+      typical: 1,
+      settings: [...tripSettings, 'countsTimeouts'],
       range: (values) => [Math.max(20, (4000 * values.minimumCalls) / (windowTimeOf(values) || MINUTE)), 0.001],
       trial(values, _, phase) {
         const at = atPhase(Math.min(windowTimeOf(values), MINUTE) + 2000, 10_000, phase)
@@ -50,6 +51,8 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       question: 'How many scattered errors may there be?',
       subject: 'An error rate of',
       quantity: { kind: 'setting', key: 'connectionErrors' },
+      typical: 0.05,
+      ifNothingBreaks: 'At this load, the breaker stays closed even if every call fails.',
       isByChance: true,
       settings: tripSettings,
       circumstances: ['arrivalRate'],
@@ -57,6 +60,8 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       trial(values) {
         const period = periodOf(values, 10 * MINUTE)
         return {
+          // The question is about errors that the breaker counts, whichever those are.
+          set: { countsConnectionErrors: true },
           until: period,
           failure: [{ probe: 'opens', atLeast: 1 }],
           failureText: `the breaker opens on a working backend within ${formatDuration(period)}`,

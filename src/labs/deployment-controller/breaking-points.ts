@@ -53,6 +53,7 @@ export const breakingPoints: LabBreakingPoints<ReleaseParams> = {
       question: 'How long may traffic keep going to a stopping pod?',
       subject: 'An endpoint lag of',
       quantity: { kind: 'setting', key: 'endpointLag' },
+      typical: 5 * SECOND,
       settings: ['preStop', 'grace', 'scaleDownDelay'],
       range: (values) => [SECOND / 10, Math.max(2 * MINUTE, 2 * values.preStop)],
       trial: (values, _, phase) => ({ ...soundRelease(values, phase), failure: [{ probe: 'badGateway', atLeast: 1 }] }),
@@ -62,6 +63,7 @@ export const breakingPoints: LabBreakingPoints<ReleaseParams> = {
       question: 'How high may the load be during a release?',
       subject: 'A load of',
       quantity: { kind: 'setting', key: 'arrivalRate' },
+      typical: 30,
       settings: ['strategy', 'unavailable', 'replicas'],
       circumstances: ['capacity'],
       range: ({ capacity, replicas }) => [capacity / 10, 2 * capacity * replicas],
@@ -72,6 +74,7 @@ export const breakingPoints: LabBreakingPoints<ReleaseParams> = {
       question: 'How slow may a new pod’s start be?',
       subject: 'A start of',
       quantity: { kind: 'setting', key: 'startUp' },
+      typical: MINUTE,
       settings: ['deadline'],
       range: ({ deadline }) => [deadline / 10, 3 * deadline],
       trial: (values, _, phase) => ({
@@ -86,9 +89,14 @@ export const breakingPoints: LabBreakingPoints<ReleaseParams> = {
       question: 'How rare may a bad version’s errors be?',
       subject: 'An error rate',
       quantity: { kind: 'setting', key: 'newErrors' },
+      typical: 0.02,
       isByChance: true,
       settings: ['limit', 'failureLimit', 'window', 'minSamples', 'analysis'],
       circumstances: ['arrivalRate'],
+      whyNot: ({ pipeline, strategy }) =>
+        (strategy === 'rolling' || strategy === 'recreate') && !pipeline
+          ? 'A Deployment has no analysis, so it promotes any version whose pods become ready, however many errors it has.'
+          : undefined,
       range: () => [1, 0.0001],
       trial: (values, _, phase) => ({
         ...release(values, phase),

@@ -40,6 +40,7 @@ export const breakingPoints: LabBreakingPoints<LockParams> = {
       question: 'How long may the work take?',
       subject: 'Work of',
       quantity: { kind: 'setting', key: 'workTime' },
+      typical: 60_000,
       settings,
       whyNot: (values) =>
         isElection(values)
@@ -59,6 +60,7 @@ export const breakingPoints: LabBreakingPoints<LockParams> = {
       question: 'How long may the holder pause?',
       subject: 'A pause of',
       quantity: { kind: 'argument', act: 'pause', key: 'time' },
+      typical: 10_000,
       settings,
       circumstances: ['workTime'],
       range: (values) => [leaseOf(values) / 50, leaseOf(values) * 10],
@@ -79,6 +81,7 @@ export const breakingPoints: LabBreakingPoints<LockParams> = {
       question: 'How long may the lock service be out of reach?',
       subject: 'An outage of',
       quantity: { kind: 'length', act: 'cut' },
+      typical: 10_000,
       settings,
       whyNot: (values) => (renewalOf(values) > 0 ? undefined : 'Without heartbeats, a holder has nothing to renew.'),
       range: (values) => [leaseOf(values) / 50, leaseOf(values) * 10],

@@ -15,6 +15,7 @@ export const breakingPoints: LabBreakingPoints<ClusterParams> = {
       question: 'How long may the leader stall?',
       subject: 'A stall of',
       quantity: { kind: 'argument', act: 'stall', key: 'duration' },
+      typical: 2000,
       settings: ['electionTimeout', 'heartbeat'],
       circumstances: ['latency'],
       range: (values) => [values.electionTimeout / 20, 10 * longestTimeoutOf(values)],

@@ -36,6 +36,8 @@ export interface BreakingPointResult {
   readonly reason?: string
   /** The values that were searched. Where less is worse, the first is the larger. */
   readonly range: readonly [mildest: number, harshest: number]
+  /** A value that production meets now and then, by which the results are ordered. */
+  readonly typical: number
   /** The harshest value up to which every trial held. Null if the mildest did not. */
   readonly holds: TestedValue | null
   /** The first value beyond that at which every trial broke. Null if there is none. */
@@ -54,8 +56,10 @@ export const isLessWorse = ({ range: [mildest, harshest] }: Pick<BreakingPointRe
   harshest < mildest
 
 /** Returns the value that Show it break opens, if any trial failed. */
-export const findFailingValue = ({ breaks, breaksSometimes }: BreakingPointResult): FailingValue | null =>
-  breaks ?? breaksSometimes
+export const findFailingValue = ({
+  breaks,
+  breaksSometimes,
+}: Pick<BreakingPointResult, 'breaks' | 'breaksSometimes'>): FailingValue | null => breaks ?? breaksSometimes
 
 function rank(result: BreakingPointResult, usual: ParamValues): number {
   if (result.status !== 'searched') return 4
@@ -65,14 +69,23 @@ function rank(result: BreakingPointResult, usual: ParamValues): number {
   return isAboutChange || !result.holds ? 1 : 2
 }
 
+/** How many times harsher than a typical incident the value that holds is. */
+function marginOf(result: BreakingPointResult): number {
+  const { holds, typical } = result
+  if (!holds) return 0
+  return isLessWorse(result) ? typical / holds.value : holds.value / typical
+}
+
 /**
  * Puts first the limits that the user's run exceeds. Next are those at which nothing holds, or which a setting decides
- * that differs from the `usual` ones, as a file's do. Questions without a limit come last.
+ * that differs from the `usual` ones, as a file's do. Questions without a limit come last. Within each of these
+ * groups, the smallest margin is first.
  */
 export const sortBreakingPoints = (
   results: readonly BreakingPointResult[],
   usual: ParamValues,
-): readonly BreakingPointResult[] => results.toSorted((a, b) => rank(a, usual) - rank(b, usual))
+): readonly BreakingPointResult[] =>
+  results.toSorted((a, b) => rank(a, usual) - rank(b, usual) || marginOf(a) - marginOf(b))
 
 /** Returns a trial as a link holds it: at the time of its result and, if it fails, beside the run that holds. */
 export function shareTestedValue({ other, scenario, time }: FailingValue): SharedScenario {

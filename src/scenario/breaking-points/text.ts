@@ -38,6 +38,8 @@ const formatOnset = (result: BreakingPointResult, value: number): string =>
 function describeVerdict(result: BreakingPointResult): string {
   const { breaks, breaksSometimes, failure, holds, reason, subject } = result
   if (reason !== undefined) return reason
+  if (breaks?.value === result.range[0])
+    return `No tested value holds. Even at ${formatValue(result, breaks.value)}, ${failure}.`
   const held = holds ? `${subject} ${formatReach(result, holds.value)} holds` : 'No tested value always holds'
   if (breaks) return `${held}. ${capitalize(formatOnset(result, breaks.value))}, ${failure}.`
   if (!breaksSometimes) return `${held}, and the search went no further.`

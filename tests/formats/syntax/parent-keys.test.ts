@@ -54,3 +54,20 @@ test.each([
 ])('%j gets no parent keys', (text) => {
   expect(addParentKeys(text)).toEqual([])
 })
+
+test.each([
+  ['replicas: 1\nstrategy:\n  type: Recreate', { replicas: 1, strategy: 'recreate' }],
+  ['type: RollingUpdate', { strategy: 'rolling' }],
+  ['spec:\n  replicas: 6\n  minReadySeconds: 20', { replicas: 6, minReady: 20_000 }],
+])('the deployment lab reads %j as it is, and says what it added', async (text, set) => {
+  expect(await read('deployment-controller', text)).toMatchObject([
+    { set, notices: expect.arrayContaining([expect.stringContaining('Parent keys were added: kind: Deployment')]) },
+  ])
+})
+
+test.each(['replicas: 3', 'strategy:\n  type: matrix', 'updateStrategy:\n  type: RollingUpdate'])(
+  '%j is not taken for a Deployment',
+  async (text) => {
+    expect(await read('deployment-controller', text)).toHaveProperty('failed')
+  },
+)

@@ -15,6 +15,7 @@ const found: BreakingPointResult = {
   unit: '/s',
   status: 'searched',
   range: [1, 100],
+  typical: 10,
   holds: at(20),
   breaks: at(30),
   breaksSometimes: null,
@@ -27,6 +28,7 @@ test.each<[Partial<BreakingPointResult>, string]>([
   [{ unit: '', noun: 'items' }, 'A load of up to 20 items holds. From 30 items, calls fail.'],
   [{ subject: 'Load', range: [100, 1], breaks: at(10) }, 'Load down to 20/s holds. At 10/s or less, calls fail.'],
   [{ breaks: null }, 'A load of up to 20/s holds, and the search went no further.'],
+  [{ holds: null, breaks: at(1) }, 'No tested value holds. Even at 1/s, calls fail.'],
   [{ holds: null }, 'No tested value always holds. From 30/s, calls fail.'],
   [{ breaks: null, breaksSometimes: at(25) }, 'A load of up to 20/s holds. From 25/s, calls fail in some trials.'],
   [{ status: 'inapplicable', reason: 'It is off.', holds: null, breaks: null }, 'It is off.'],
@@ -47,10 +49,13 @@ test('names the deciding settings, and calls only an assumed value so', () => {
   expect(describeAssumed(lab, {})).toBe('')
 })
 
-test('sorts an exceeded limit first, then those of changed settings, and last those without a result', () => {
+test('sorts an exceeded limit first, then those of changed settings, each by its margin, and last those without a result', () => {
   const ordered: BreakingPointResult[] = [
     { ...found, exceededBy: 45 },
+    { ...found, holds: null },
     { ...found, decidedBy: { minimumCalls: 20 } },
+    { ...found, range: [100, 1] },
+    { ...found, typical: 20 },
     { ...found, decidedBy: { minimumCalls: 5 } },
     { ...found, breaks: null },
     { ...found, status: 'inapplicable', holds: null, breaks: null },

@@ -5,8 +5,8 @@ import { openDroppedFile } from '../file-drop.ts'
 
 /** A longer text stays out of the search field. */
 const MAX_SEARCH_LENGTH = 5000
-/** One line is only a search, unless it is a link, a property, a directive, JSON or a tc command. */
-const IMPORTABLE = /\n|^<?(?:https?:\/\/|file:\/\/|#\/)\S*$|^[\w.-]+ ?=|[;}]$|^(?:sudo )?tc /
+/** One line is only a search, unless it is a link, a property, a directive, JSON, a tc command or HAProxy's check. */
+const IMPORTABLE = /\n|^<?(?:https?:\/\/|file:\/\/|#\/)\S*$|^[\w.-]+ ?=|[;}]$|^(?:sudo )?tc |\bcheck inter \d/
 
 /** A key with a value, a directive, an arrow, or a row that ends in a number. */
 const STRUCTURED_LINE = /^[ \t-]*"?[\w.-]+"? ?[:=]|[;{}\d][ \t]*$|-->/

@@ -10,12 +10,14 @@ import {
   loadImporters,
   mayBelongElsewhere,
 } from '../../../../scenario/config/import.ts'
+import { findMatchingLab } from '../../../../scenario/config/matching-lab.ts'
 import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
 import { type Destination, openDialog } from '../../../state/page/dialogs.ts'
 import { playLink } from '../../../state/page/lab-links.ts'
 import { usePage } from '../../../state/routing/navigation.ts'
 import { fetchLabs } from '../../../state/session/loaded-labs.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { openMatchingLab } from './open-matching-lab.ts'
 import { type Project, readProject } from './read-project.ts'
 
 /** Returns the lab on screen. The home page's run is not one. */
@@ -62,22 +64,37 @@ export async function findImports(files: readonly File[]): Promise<readonly Dest
   const importers = lab ? await loadImporters(lab) : []
   const { skipped, text } = await readDropped(files, importers)
   if (text.length > MAX_FILE_LENGTH || text.trim() === '') return undefined
-  const toMessage = ({ failed }: ImportError): string => `${locateInFiles(failed, text)} Nothing was changed.`
   const here = await importText(importers, text)
-  if ('failed' in here && here.cause === 'content') return toMessage(here)
+  if ('failed' in here && here.cause === 'content') return toMessage(here, text)
   const own = await listImports(text, lab ? [lab] : [], skipped)
   if (own.length > 0) return own
   const labs = await fetchLabs()
   const found = await listImports(text, labs, skipped)
   if (found.length > 0) return found
+  const matching = findMatchingLab(text, labs)
+  if (matching) return [{ title: matching.lab.title, note: matching.summary, open: () => openMatchingLab(matching) }]
+  return importSnippet(text, labs, skipped)
+}
+
+const toMessage = ({ failed }: ImportError, text: string): string =>
+  `${locateInFiles(failed, text)} Nothing was changed.`
+
+/** Lists the imports of a text that no lab reads as it is, once its parent keys are added. Otherwise it returns the error. */
+async function importSnippet(
+  text: string,
+  labs: readonly AnyLab[],
+  skipped: readonly string[],
+): Promise<readonly Destination[] | string | undefined> {
   const read = await importText(await loadAllImporters(), text)
   if (!('failed' in read)) return undefined
-  if (!read.completions) return read.cause === 'format' ? undefined : toMessage(read)
+  if (!read.completions) return read.cause === 'format' ? undefined : toMessage(read, text)
   const completed = await Promise.all(
     read.completions.map((each) => listImports(each.text, labs, skipped, each.parents)),
   )
   if (completed.flat().length > 0) return completed.flat()
   // The snippet lacks more than its parents. A line number would be that of the completed text.
   const again = await importText(await loadAllImporters(), read.completions[0]!.text)
-  return 'failed' in again ? `${read.failed} ${toMessage(again).replace(/^Line \d+: /, '')}` : toMessage(read)
+  return 'failed' in again
+    ? `${read.failed} ${toMessage(again, text).replace(/^Line \d+: /, '')}`
+    : toMessage(read, text)
 }
