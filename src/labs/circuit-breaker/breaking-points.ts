@@ -33,16 +33,18 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       subject: 'Traffic',
       quantity: { kind: 'setting', key: 'arrivalRate' },
       typical: 1,
-      settings: [...tripSettings, 'countsTimeouts'],
+      settings: tripSettings,
       range: (values) => [Math.max(20, (4000 * values.minimumCalls) / (windowTimeOf(values) || MINUTE)), 0.001],
       trial(values, _, phase) {
         const at = atPhase(Math.min(windowTimeOf(values), MINUTE) + 2000, 10_000, phase)
         const period = periodOf(values, 5 * MINUTE)
+        const isUncounted = values.downKind === 'silent' && !values.countsTimeouts
+        const breaker = isUncounted ? 'the breaker, which counts no timeouts,' : 'the breaker'
         return {
           acts: [{ at, do: 'kill' }],
           until: at + period,
           success: { probe: 'opens', atLeast: 1 },
-          failureText: `the breaker does not open in an outage of ${formatDuration(period)}`,
+          failureText: `${breaker} does not open in an outage of ${formatDuration(period)}`,
         }
       },
     },
