@@ -70,6 +70,29 @@ test('a pasted diagram gets the version marker, shows how it was read and runs',
   expect(errors).toEqual([])
 })
 
+test('a README that is pasted on the home page opens in its lab, with the whole window until Run', async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await page.goto('./#/')
+  await page.getByRole('combobox', { name: 'Search' }).evaluate(
+    (field, pasted) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.setData('text/plain', pasted)
+      field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    },
+    `## Breaker\n\n\`\`\`mermaid\n${informal('probe fails')}\n\`\`\``,
+  )
+  await expect(page.getByText('Your diagram, in Circuit breaker.')).toBeVisible()
+  await expect(reading(page).getByRole('row').last()).toBeInViewport()
+  await expect(page.locator('.design .d-drawing')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('#results-column')).toBeHidden()
+  expect(await findViolations(page, '.design')).toEqual([])
+  await button(page, 'Open in another lab').click()
+  await expect(page.getByRole('dialog').getByRole('button', { name: /^Health checks/ })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await button(page, 'Run').click()
+  await expect(page.locator('#results-column')).toBeVisible()
+})
+
 test('a guess that matters is asked about, with figures that its runs show', async ({ page }) => {
   await page.setViewportSize(LAPTOP)
   const lock =

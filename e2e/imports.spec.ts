@@ -107,6 +107,28 @@ test('a dropped configuration file opens in the lab that imports it', async ({ p
   ).toBeVisible()
 })
 
+test('a stack trace that is pasted before the search has loaded is searched for', async ({ page }) => {
+  let loadSearch = (): void => undefined
+  const pasted = new Promise<void>((resolve) => {
+    loadSearch = resolve
+  })
+  await page.route('**/assets/*.js', async (route) => {
+    const response = await route.fetch()
+    if ((await response.text()).includes('finder-hits')) await pasted
+    await route.fulfill({ response })
+  })
+  await page.goto('./#/')
+  await page.locator('.import-line').evaluate((line) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', 'CallNotPermittedException\n  at call (client.js)')
+    line.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  })
+  loadSearch()
+  await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue(/^CallNotPermittedException at call/)
+  await expect(page.getByRole('option').first()).toBeVisible()
+  await page.unrouteAll({ behavior: 'ignoreErrors' })
+})
+
 test('the home page searches for pasted words, and leads a snippet to its lab, where it ends the hint', async ({
   page,
 }) => {

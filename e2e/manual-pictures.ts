@@ -106,7 +106,12 @@ async function recordReceived(page: Page): Promise<void> {
 
 async function recordReading(page: Page): Promise<void> {
   const [, diagram = ''] = /```text\n([^`]+)/.exec(readFileSync('docs/guides/play.md', 'utf8')) ?? []
-  await page.goto(`./#/distributed-lock/play?design=${encodeURIComponent(diagram)}&picture=design&at=0`)
+  await page.goto('./#/')
+  await page.locator('.import-line').evaluate((line, pasted) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', pasted)
+    line.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  }, diagram)
   await page.getByText('Who may release the lock?').waitFor()
   await saveWindow(page, 'reading')
 }

@@ -224,11 +224,13 @@ function describeQuestion(
 ): string {
   const { doubt, line, rules } = rows.find((row) => row.subject === subject)!
   const { other, own, question } = doubt!
+  const offersNothing = rules.length === 0 || other.rules.length === 0
+  const dropping = offersNothing ? '' : ` If it is not part of the mechanism, add “${writeAnswer(subject, [])}”.`
   const changed = changes.length > 0 ? ` with ${changes.join(' and ')}` : ''
   return (
     `Line ${line} of the design: Warning: ${question} ${figure} in ${formatDuration(until)} of the preset ` +
     `“${preset}”${changed}: ${values[0]} as it runs now (${own}), or ${values[1]} (${other.text}). ` +
-    `To settle it, add “${writeAnswer(subject, rules)}” or “${writeAnswer(subject, other.rules)}”.`
+    `To settle it, add “${writeAnswer(subject, rules)}” or “${writeAnswer(subject, other.rules)}”.${dropping}`
   )
 }
 

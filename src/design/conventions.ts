@@ -44,6 +44,8 @@ export interface FlowCondition {
   readonly before?: string
   readonly ifTrue?: string
   readonly ifFalse?: string
+  /** The settings that it takes from other boxes, by name: `{ capacity: '10' }` for “Max: 10 tokens”. */
+  readonly settings?: Readonly<Record<string, string>>
   /** Set for a question that can cancel a decision made before it. */
   readonly cooldown?: Cooldown
   /** True for a limit that the lab enforces, so that a step before the question can already decide. */
@@ -78,6 +80,8 @@ export interface Doubt {
   readonly question?: string
   readonly borrowed?: string
   readonly labels?: readonly [own: string, other: string]
+  /** Set if it is worth asking about only if it makes an ineffective design work. */
+  readonly isRepair?: boolean
 }
 
 /** How people usually draw one lab's mechanism. Language version 2 uses this to interpret informal diagrams. */
@@ -89,6 +93,10 @@ export interface Conventions {
   /** Returns the lab's own alternative to the rule that some words were read as, if they leave room for one. */
   doubt?(rule: string, part: Pick<InformalArrow, 'from' | 'to' | 'words'>): Doubt | undefined
   readonly trial: ReadingTrial
+  /** Words that show a diagram to be about this mechanism, such as “bucket”. They rank the labs, and choose no rule. */
+  readonly subject?: readonly RegExp[]
+  /** A flowchart's usual test, for a question whose Yes or whose No leads to the usual decision under too much load. */
+  readonly overloaded?: { readonly ifYes: string; readonly ifNo: string; readonly decision: string }
   /** Further entries of the lists for a flowchart's boxes. Each key is a phrase that these conventions read. */
   readonly boxes?: Partial<Pick<DesignWording, 'conditions' | 'actions'>>
   /** Plain words for conditions that these conventions write, but that the editor's lists do not offer. */
@@ -141,6 +149,8 @@ export interface Conventions {
   findLease?(arrow: InformalArrow): string | undefined
   /** Words for behavior that interpreted rules do not reproduce. */
   readonly unsupported?: RegExp
+  /** Why the lab cannot do what those words say. It ends the warning about a flowchart's step. */
+  readonly unsupportedCaveat?: string
   /** Interprets a flowchart's step. `steps` are all its nodes, and `written` has the actions that the design already takes. */
   step?(label: string, steps: readonly Words[], written: readonly string[]): FlowStep | undefined
   /** Words for an event that the mechanism cannot observe. An arrow that relies on them runs as released, but is quoted. */

@@ -1,4 +1,5 @@
 import type { DrawnPart } from '../contract/design/design-parts.ts'
+import { nameSubject, writeAnswer } from '../contract/design/design-reading.ts'
 import type { Diagnostic } from '../contract/design/design-slot.ts'
 import { editDistance, similarNames } from '../contract/similar-names.ts'
 
@@ -69,6 +70,8 @@ export interface Remedy {
   /** The offending text in the line, and what to write in its place. */
   readonly words?: string
   readonly replacement?: string
+  /** The rule that a `%% rule:` line can give those words, which then stay as they are. */
+  readonly means?: string
   readonly completion?: Completion | undefined
   /** The line to change places with. */
   readonly swap?: { readonly line: number; readonly label: string } | undefined
@@ -78,6 +81,10 @@ export interface Remedy {
   readonly defeats?: boolean
   readonly suggests?: string
 }
+
+/** Returns the fix that adds a line such as `%% rule: Up --> Down "silent for 20 s" means after 15 s`. */
+const toAnswer = ({ means, parts: [part] = [], words }: Remedy): Completion | undefined =>
+  means && part ? { label: `Run it as ${means}`, lines: [writeAnswer(nameSubject(part, words), [means])] } : undefined
 
 /** Maximum number of diagnostics for a design that cannot run. */
 const MAX_DIAGNOSTICS = 50
@@ -134,7 +141,8 @@ export class DiagnosticCollector {
 
   /** Adds a warning about a line that runs as written, but cannot be meant. */
   warn(line: number, message: string, remedy: Remedy = {}): void {
-    const { completion, condition, parts, replacement, suggests, swap, words = condition ?? '' } = remedy
+    const { condition, parts, replacement, suggests, swap, words = condition ?? '' } = remedy
+    const completion = remedy.completion ?? toAnswer(remedy)
     this.isDefeated ||= remedy.defeats === true
     const fix = completion ? this.#insertAfter(line, completion) : swap && this.#swap(line, swap)
     this.#note({

@@ -19,7 +19,8 @@ export function isFormalFlowchart(flow: DiagramOutline, context: CompileContext)
 
 const IN_RANGE = /^(?:no (?:change|action|scaling)|normal|stable|steady|ok|optimal|(?:with)?in \w+|between\D*)$/
 
-const spellRules = (condition: FlowCondition | undefined): string => JSON.stringify({ ...condition, doubt: undefined })
+const spellRules = (condition: FlowCondition | undefined): string =>
+  JSON.stringify({ ...condition, doubt: undefined, settings: undefined })
 
 const listDecisions = ({ text, to }: OutlineLabel): readonly string[] =>
   to === undefined ? splitActions(text).filter((action) => !parseAssignment(action)) : []
@@ -71,6 +72,7 @@ class FlowInterpreter {
       label.to === undefined ? label : (this.#settleEdge(label) ?? this.#readEdge(label, isFormal)),
     )
     this.#markCoveredBoxes()
+    this.#markSettings()
     if (this.#context.vocabulary.isTask) this.#markUsedSteps()
     // A decision on a branch that never runs is still read, so that a warning can name it. The exceptions are bookkeeping,
     // as in “Bucket full? Drop the extra token”, and tasks, which have their own warning for such a branch.
@@ -141,6 +143,21 @@ class FlowInterpreter {
               ),
             )
           : after.includes(box.name)
+  }
+
+  /** Records the settings that a step such as “Max: 10 tokens” gives: those that would differ without that step. */
+  #markSettings(): void {
+    const tests = [...this.#conditions].filter(([, { settings }]) => settings)
+    for (const box of this.#flow.boxes.values()) {
+      const { namedPeriod, quantities, text } = readWords(box.label)
+      if (box.shape === 'question' || (quantities.length === 0 && !namedPeriod)) continue
+      const others = this.#steps.filter((step) => step.text !== text)
+      const given = tests.flatMap(([edge, { settings = {} }]) => {
+        const without = this.#findCondition(edge, others)?.settings ?? settings
+        return Object.entries(settings).filter(([name, value]) => /\d/.test(value) && without[name] !== value)
+      })
+      box.sets = [...new Set(given.map(([name, value]) => `${name} to ${value}`))]
+    }
   }
 
   /** Marks the steps that a condition carries out, and those without which it would be read differently. */
@@ -315,12 +332,14 @@ class FlowInterpreter {
       this.#diagnostics.warn(line, `“${label}” names no decision of this lab, so it runs as “${rule}”.`, {
         parts: [{ from: name }],
         words: label,
-        replacement: rule,
+        means: rule,
       })
     const titled = `${text}, ${toPlainWords(group?.text ?? '')}`
-    const [unsupported] = this.#context.vocabulary.conventions.unsupported?.exec(titled) ?? []
+    const { conventions } = this.#context.vocabulary
+    const [unsupported] = conventions.unsupported?.exec(titled) ?? []
+    const caveat = conventions.unsupportedCaveat ? ` ${conventions.unsupportedCaveat}` : ''
     if (unsupported)
-      this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not cover “${unsupported}”.`, {
+      this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not cover “${unsupported}”.${caveat}`, {
         parts: [{ from: name }],
       })
     return [{ line, from: name, text: `entry / ${rule}` }]

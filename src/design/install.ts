@@ -1,3 +1,4 @@
+import { withLazy } from '../base/lazy.ts'
 import { withoutAccounts } from '../contract/account.ts'
 import {
   DESIGN,
@@ -32,6 +33,7 @@ import { designRunner } from './execution.ts'
 import { listUsedTerms, withoutControls, withoutGuards, withoutMarks } from './hidden-controls.ts'
 import { findSlotDirective, splitSourceLines } from './outline.ts'
 import { createPresenters } from './presenters.ts'
+import { scoreRecognition } from './recognition.ts'
 
 type AnyDriver = AnyDesignSlot['driver']
 
@@ -112,9 +114,12 @@ function suggestSlotDirective([first, ...others]: readonly AnyDesignSlot[], text
 
 function review(slots: readonly AnyDesignSlot[], text: string): DesignCheck {
   const before = suggestSlotDirective(slots, text)
-  const { design, diagnostics, parts, reading } = slots[selectSlot(slots, text)]!.driver.read(text)
+  const { driver } = slots[selectSlot(slots, text)]!
+  const parsed = driver.read(text)
+  const { design, diagnostics, parts, reading } = parsed
   const lines = Object.fromEntries(design?.arrows.map((arrow) => [`${DESIGN}.${arrowKey(arrow)}`, arrow.line]) ?? [])
-  return { diagnostics: [...before, ...diagnostics], parts, reading, lines, runs: design !== undefined }
+  const check = { diagnostics: [...before, ...diagnostics], parts, reading, lines, runs: design !== undefined }
+  return withLazy(check, { recognition: () => scoreRecognition(text, parsed, driver.adapter.conventions) })
 }
 
 const isTimer = (event: unknown): event is DesignTimer => (event as Partial<DesignTimer>).type === 'designTimer'

@@ -36,6 +36,8 @@ export interface OutlineState extends Worded {
   shape?: NodeShape
   /** Set for a step whose meaning another box carries out: one beside the flow, or one that shows a cooldown. */
   actsElsewhere?: boolean
+  /** The settings that a question takes from this step, such as “the capacity to 10”. */
+  sets?: readonly string[]
   group?: SourceLine | undefined
 }
 

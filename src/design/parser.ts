@@ -1,6 +1,7 @@
 import type { DesignParts } from '../contract/design/design-parts.ts'
 import { type DiagramReading, isAbout, listAnswers } from '../contract/design/design-reading.ts'
 import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/design/design-slot.ts'
+import { type FencedDiagram, listFencedDiagrams } from '../contract/design/fenced-diagrams.ts'
 import { withoutTaskMarker } from '../contract/design/task-marker.ts'
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
 import { compileOutline, truncateLabel } from './compiler.ts'
@@ -50,12 +51,34 @@ function getPriority({ fix, idle, isWarning, question, runsAs, severity }: Diagn
 type Reading = ParsedDesign & { readonly isDefeated?: boolean }
 
 /**
- * Parses a Mermaid state diagram or flowchart with a lab's vocabulary. Never throws. A design without a version marker
- * is read literally if that finds no fault, so that saved designs keep their results.
+ * Parses a Mermaid state diagram or flowchart with a lab's vocabulary. Never throws. Of a text that cannot run as a
+ * whole, such as a README, it parses the first diagram in a code block.
  */
 export function parseDesign(source: string, usual: DesignVocabulary, scope: ValueScope): ParsedDesign {
   const text = withoutTaskMarker(source)
   const vocabulary = text === source ? usual : toTaskVocabulary(usual)
+  const whole = parseVersion(text, vocabulary, scope)
+  const [first, second] = whole.design || text.length > MAX_DESIGN_LENGTH ? [] : listFencedDiagrams(text)
+  if (!first) return whole
+  const parsed = parseVersion(isolateDiagram(text, first), vocabulary, scope)
+  const skipped = new DiagnosticCollector(text)
+  if (second) skipped.warn(second.linesBefore + 1, 'Only the first diagram of a text runs. Remove the others.')
+  return { ...parsed, diagnostics: [...parsed.diagnostics, ...skipped.all] }
+}
+
+/** Empties the lines of a Markdown text around a diagram, so that its own keep their numbers. Directives stay. */
+function isolateDiagram(text: string, { linesBefore, source }: FencedDiagram): string {
+  const end = linesBefore + source.split('\n').length
+  const isKept = (line: string, index: number): boolean =>
+    (index >= linesBefore && index < end) || /^\s*%% (?:rule|setpoint|seat):/.test(line)
+  return text
+    .split('\n')
+    .map((line, index) => (isKept(line, index) ? line : ''))
+    .join('\n')
+}
+
+/** A design without a version marker is read literally if that finds no fault, so that saved designs keep their results. */
+function parseVersion(text: string, vocabulary: DesignVocabulary, scope: ValueScope): ParsedDesign {
   const version = declaredVersionOf(text) ?? (listAnswers(text).length > 0 ? 2 : undefined)
   const parsed = parseAs(version === 2, text, vocabulary, scope)
   const isPlain = parsed.diagnostics.length === 0 && !parsed.design?.flowchart

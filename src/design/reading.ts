@@ -12,11 +12,12 @@ import { sayRule, withTerms } from './labels.ts'
 import { findReachableStates } from './lint.ts'
 import type { OutlineLabel, OutlineState } from './outline.ts'
 import { readRule } from './parts.ts'
+import { isIneffective, proposeRepair } from './repairs.ts'
 import { resolveAlias, splitActions } from './rule.ts'
 import { readWords } from './words.ts'
 
 /** A row before its rules are put into words. `text` replaces those words. */
-type RowDraft = Omit<ReadingRow, 'text' | 'sentences' | 'doubt' | 'quantities'> & {
+type RowDraft = Omit<ReadingRow, 'text' | 'sentences' | 'doubt' | 'quantities' | 'hasNoEffect'> & {
   readonly text?: string | undefined
   readonly isAnswered: boolean
 }
@@ -61,14 +62,24 @@ function draftTransition({ design, outline, vocabulary }: ReadDesign, arrow: Out
   }
 }
 
-function draftState({ design, outline, vocabulary, written }: ReadDesign, box: OutlineState): RowDraft {
+/** Words a state without a rule: “allow the call”, or “add an instance on the way in, as its arrow says, …”. */
+function sayDefault({ design, vocabulary: { answers, wording } }: ReadDesign, name: string): string {
+  const index = design.states.findIndex((state) => state.name === name)
+  const own = design.states[index]!.answers.map((each) => wording.actions[each]).join(' or ')
+  const [arriving] = design.arrows
+    .flatMap(({ actions, to }) => (to === index ? actions : []))
+    .flatMap((action) => ('answer' in action && answers[action.answer]!.amount !== undefined ? action.answer : []))
+  return arriving ? `${wording.actions[arriving] ?? arriving} on the way in, as its arrow says, and then wait` : own
+}
+
+function draftState(read: ReadDesign, box: OutlineState): RowDraft {
+  const { outline, vocabulary, written } = read
   const { answer, label, line, name } = box
   const own = outline.labels.filter(({ from, text, to }) => from === name && !to && splitActions(text).length > 0)
   const rules = own.filter(
     (rule) => (outline.isDerived || rule.isImplied || written.includes(rule)) && readRule(rule.text, vocabulary)?.event,
   )
   const isWritten = rules.some((rule) => written.includes(rule))
-  const decisions = design.states.find((state) => state.name === name)!.answers
   return {
     kind: 'state',
     part: { from: name },
@@ -77,7 +88,7 @@ function draftState({ design, outline, vocabulary, written }: ReadDesign, box: O
     subject: isWritten ? undefined : name,
     status: isWritten || answer ? 'exact' : 'guessed',
     rules: rules.map(({ text }) => text),
-    text: rules.length > 0 ? undefined : decisions.map((each) => vocabulary.wording.actions[each]).join(' or '),
+    text: rules.length > 0 ? undefined : sayDefault(read, name),
     isAnswered: answer !== undefined,
   }
 }
@@ -106,11 +117,24 @@ function readBranches({ design, outline, vocabulary }: ReadDesign, edges: readon
   return branch ? { rules: ['Yes'], text: 'always yes' } : { rules: ['No'], text: 'always no' }
 }
 
-function readStep({ outline, vocabulary }: ReadDesign, { actsElsewhere, label, name, role }: OutlineState): BoxReading {
-  if (outline.isDerived) return { rules: [role ?? findDecision(vocabulary.conventions, label) ?? []].flat() }
+/** Reads a step of a flowchart that runs as a state machine. “Wait 30 s” gives a transition its time. */
+function readMachineStep({ outline, vocabulary }: ReadDesign, { label, role }: OutlineState): BoxReading {
+  const rules = [role ?? findDecision(vocabulary.conventions, label) ?? []].flat()
+  const { duration } = readWords(label)
+  const waits = rules.length === 0 && outline.labels.some(({ text }) => text === `after ${duration}`)
+  return { rules, text: waits ? `set the wait to ${duration}` : undefined }
+}
+
+/** Reads a step as its actions, or else as what it gives another box: “set the capacity to 10”. */
+function readStep(read: ReadDesign, box: OutlineState): BoxReading {
+  const { outline, vocabulary } = read
+  if (outline.isDerived) return readMachineStep(read, box)
+  const { actsElsewhere, name, sets = [] } = box
   const own = outline.labels.filter(({ from, isImplied, to }) => from === name && !to && !isImplied)
   const rules = groupActions([...new Set(own.flatMap(({ text }) => splitActions(text)))], vocabulary.wording.actions)
-  return { rules, text: actsElsewhere && rules.length === 0 ? 'another box carries it out' : undefined }
+  if (rules.length > 0) return { rules }
+  if (sets.length > 0) return { rules, text: `set ${sets.join(' and ')}` }
+  return { rules, text: actsElsewhere ? 'another box carries it out' : undefined }
 }
 
 /** Lists a flowchart's boxes, each followed by the arrows from it that have words of their own. */
@@ -182,7 +206,7 @@ function spellLasting(guard: string, { labels }: ReadDesign['outline']): string 
   return found ? `${found.test} and that has been true for ${found.duration}` : guard
 }
 
-/** Returns rules in plain words. Those that differ only in their event are told together. */
+/** Returns rules in plain words, and tells alike ones together: “when a check fails or when a check times out, if …”. */
 function sayRules(
   { outline, scope, vocabulary }: ReadDesign,
   draft: Pick<RowDraft, 'kind' | 'rules'>,
@@ -211,7 +235,7 @@ function isUnread(
   )
 }
 
-function completeRow(read: ReadDesign, draft: RowDraft, boxWording: DesignWording): ReadingRow {
+function completeRow(read: ReadDesign, draft: RowDraft, boxWording: DesignWording, needsRepair: boolean): ReadingRow {
   const { isAnswered, kind, ...fields } = draft
   const say = (rules: readonly string[]): string =>
     sayRules(read, { kind, rules }, boxWording) || 'not part of the mechanism'
@@ -223,21 +247,24 @@ function completeRow(read: ReadDesign, draft: RowDraft, boxWording: DesignWordin
     ...fields,
     kind,
     words: oneLine(draft.words),
+    hasNoEffect: !isAnswered && draft.rules.length === 0 && !draft.text,
     quantities: readWords(draft.words).quantities,
     text: shown,
     sentences: toSentences(draft, read.vocabulary),
   }
   const own = read.diagnostics.filter((each) => isAbout(each, listed))
   const row: ReadingRow = isUnread(read, draft, own) ? { ...listed, status: 'unread' } : listed
-  const doubt = row.status === 'exact' || isAnswered ? undefined : findDoubt(read, row, own)
+  if (row.status === 'exact' || isAnswered) return row
+  const doubt = findDoubt(read, row, own) ?? (needsRepair ? proposeRepair(read, row) : undefined)
   if (!doubt) return row
   const {
     borrowed,
+    isRepair = false,
     question = `What does “${row.words || row.ends}” mean?`,
     rules,
     labels = [text, say(rules)],
   } = doubt
-  return { ...row, doubt: { borrowed, question, own: labels[0], other: { rules, text: labels[1] } } }
+  return { ...row, doubt: { borrowed, isRepair, question, own: labels[0], other: { rules, text: labels[1] } } }
 }
 
 /** Returns undefined for a diagram of rules, in which only a state's name can imply something. */
@@ -250,6 +277,9 @@ export function describeReading(read: ReadDesign): DiagramReading | undefined {
     drafts.some(({ kind, rules, status }) => kind === 'transition' && status === 'guessed' && rules.length === 0)
   if (!isInformal) return undefined
   const boxWording = listBoxWording(read)
-  const rows = drafts.map((draft) => completeRow(read, draft, boxWording))
-  return { rows, boxWording, trial: read.vocabulary.conventions.trial }
+  const { conventions, isTask } = read.vocabulary
+  const ineffective = isIneffective(read)
+  // In a task, the repair would be the answer.
+  const rows = drafts.map((draft) => completeRow(read, draft, boxWording, ineffective && !isTask))
+  return { rows, boxWording, trial: conventions.trial, isIneffective: ineffective }
 }

@@ -187,7 +187,7 @@ class OutcomeCheck {
     this.#diagnostics.warn(arrow.line, message, {
       parts: [{ from: states[arrow.from]!.name, to: states[arrow.to!]!.name }],
       words: label,
-      replacement: `after ${(toMillis(duration) - toMillis(earlier)) / 1000} s`,
+      means: `after ${(toMillis(duration) - toMillis(earlier)) / 1000} s`,
     })
   }
 

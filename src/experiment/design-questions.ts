@@ -28,11 +28,13 @@ export interface DesignQuestion {
 const MIN_SIMILAR_RATIO = 0.75
 
 /** Returns the first row of the two runs' comparison that differs materially. So that table shows what a question quotes. */
-function findMaterialRow(lab: AnyLab, own: RunOutcome, other: RunOutcome): ComparisonRow | undefined {
-  return listComparisonRows(lab, own, other, []).find(({ key, verdict }) => {
+function findMaterialRow(lab: AnyLab, own: RunOutcome, other: RunOutcome, repairs: boolean): ComparisonRow | undefined {
+  const material = listComparisonRows(lab, own, other, []).filter(({ key, verdict }) => {
     const values = [own.figures[key]!, other.figures[key]!]
     return verdict && Math.min(...values) < MIN_SIMILAR_RATIO * Math.max(...values)
   })
+  // A lock that grants nothing accepts no stale write either, so a repair quotes what it gains.
+  return material.find(({ verdict }) => repairs && verdict === 'worse') ?? material[0]
 }
 
 const listPairs = (values: object): readonly string[] => Object.entries(values).map((pair) => pair.join('='))
@@ -45,12 +47,26 @@ function listChanges(lab: AnyLab, { acts, params }: Scenario, settings: object =
   return [...listPairs(settings), ...new Set(moved)]
 }
 
-/** Lists the rows that have a plausible alternative, each with the design that has that meaning instead. */
-export function listAlternatives(lab: AnyLab, text: string): readonly { row: ReadingRow; design: string }[] {
+/** A row, and the design that has its alternative meaning. `repairs` is true if only that design ever does its job. */
+interface Alternative {
+  readonly row: ReadingRow
+  readonly design: string
+  readonly repairs: boolean
+}
+
+/** Lists the rows that have a plausible alternative. The first that repairs the design comes before all others. */
+export function listAlternatives(lab: AnyLab, text: string): readonly Alternative[] {
   const { review } = lab.designSlot!
-  return (review(text).reading?.rows ?? [])
-    .flatMap((row) => (row.doubt ? { row, design: withAnswer(text, row.subject!, row.doubt.other.rules) } : []))
-    .filter(({ design }) => review(design).runs)
+  const { isIneffective = false, rows = [] } = review(text).reading ?? {}
+  const all = rows.flatMap((row) => {
+    if (!row.doubt) return []
+    const design = withAnswer(text, row.subject!, row.doubt.other.rules)
+    const { reading, runs } = review(design)
+    return runs ? { row, design, repairs: isIneffective && !reading?.isIneffective } : []
+  })
+  const repair = all.find(({ repairs }) => repairs)
+  const others = all.filter((each) => each !== repair && !each.row.doubt!.isRepair)
+  return repair ? [repair, ...others] : others
 }
 
 /** Yields the question of each alternative, or undefined if it changes little in all of the slot's trial runs. */
@@ -66,10 +82,10 @@ export function* askAboutDesign(lab: AnyLab, text: string): Generator<DesignQues
     withDesign(lab, withSettings(presetScenario(lab, preset), settings[preset] ?? {}), text),
   )
   const outcomes: RunOutcome[] = []
-  const ask = (subject: string, otherDesign: string): DesignQuestion | undefined => {
+  const ask = (subject: string, otherDesign: string, repairs: boolean): DesignQuestion | undefined => {
     for (const [index, scenario] of scenarios.entries()) {
       outcomes[index] ??= measure(scenario)
-      const found = findMaterialRow(lab, outcomes[index], measure(withDesign(lab, scenario, otherDesign)))
+      const found = findMaterialRow(lab, outcomes[index], measure(withDesign(lab, scenario, otherDesign)), repairs)
       if (!found) continue
       const values = [found.own, found.other] as const
       const preset = presets[index]!
@@ -78,5 +94,5 @@ export function* askAboutDesign(lab: AnyLab, text: string): Generator<DesignQues
     }
     return undefined
   }
-  for (const { design, row } of listAlternatives(lab, text)) yield ask(row.subject!, design)
+  for (const { design, repairs, row } of listAlternatives(lab, text)) yield ask(row.subject!, design, repairs)
 }

@@ -63,7 +63,7 @@ describe('a detector', () => {
     expect(faultsOf(detector, text)).toContainEqual(
       expect.objectContaining({
         parts: [{ from: 'Suspect', to: 'Dead' }],
-        fix: expect.objectContaining({ label: 'Change to after 40 s' }),
+        fix: expect.objectContaining({ label: 'Run it as after 40 s' }),
       }),
     )
   })

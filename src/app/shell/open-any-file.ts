@@ -1,21 +1,20 @@
+import { DIAGRAM_HEADER } from '../../contract/design/fenced-diagrams.ts'
 import { MAX_DESIGN_LENGTH } from '../../contract/param.ts'
 import { isSystem } from '../../contract/system/lab.ts'
-import { labIds } from '../../labs/catalog.ts'
 import { sizeLimitNotice } from '../../scenario/notice.ts'
 import { MAX_FILE_LENGTH } from '../../scenario/sharing/file.ts'
-import { labOfFile, openingLink } from '../../scenario/sharing/lab-file.ts'
 import { type Destination, openDialog } from '../state/page/dialogs.ts'
 import { usePage } from '../state/routing/navigation.ts'
 import { openFile } from '../state/routing/open-file.ts'
 import { showNotice, useSession } from '../state/session/session.ts'
 import { readFileText } from '../ui/file-text.ts'
 import { loadModule } from '../ui/module-loading.ts'
+import { findLinkFragment } from './pasted-link.ts'
 
 /** Docker Compose and Kong files also have `services`, but neither `traffic` nor `queues`. */
 const looksLikeSystem = (text: string): boolean =>
   /^(services| *"services"):/m.test(text) && /^(traffic|queues| *"(traffic|queues)"):/m.test(text)
 
-const DIAGRAM = /^[ \t]*(?:stateDiagram|(?:flowchart|graph)(?:[ \t]+(?:T[BD]|BT|LR|RL)\b|[ \t]*;?\r?$))/m
 /** An address, or the fragment of one. */
 const LINK = /^<?(?:https?:\/\/|file:\/\/|#\/)\S*$/
 
@@ -25,8 +24,7 @@ const loadBuilder = () => loadModule(() => import('../features/builder/system/fi
 
 /** Opens a link's fragment on this site, whichever site the link names. */
 function openLink(link: string): void {
-  const lab = labOfFile(link)
-  const fragment = /#(\/.*)/.exec(link)?.[1] ?? (lab && labIds.includes(lab) ? openingLink(lab) : undefined)
+  const fragment = findLinkFragment(link, location.origin)
   if (fragment) location.hash = fragment
   else
     showNotice('This is not a link to Setpoint, and nothing is downloaded.', [
@@ -41,11 +39,9 @@ async function listDestinations(
 ): Promise<readonly Destination[] | string | undefined> {
   const systems = (await loadBuilder()).listSystemImports(text, all)
   // A diagram among manifests belongs to a ConfigMap or an annotation.
-  if (DIAGRAM.test(text) && !/^kind:/m.test(text)) {
-    const { listDesignLabs } = await loadModule(() => import('../features/play/design/destinations.ts'))
-    const labs = text.length > MAX_DESIGN_LENGTH ? [] : await listDesignLabs(text)
-    // A flowchart without a decision is more likely to show services than a mechanism.
-    return text.includes('{') ? [...labs, ...systems] : [...systems, ...labs]
+  if (DIAGRAM_HEADER.test(text) && !/^kind:/m.test(text)) {
+    const { listDiagramDestinations } = await loadModule(() => import('../features/play/design/destinations.ts'))
+    return text.length > MAX_FILE_LENGTH ? systems : listDiagramDestinations(text, systems)
   }
   const imports = await (await loadModule(() => import('../features/sharing/import/find-importers.ts'))).findImports(
     all,
@@ -70,7 +66,9 @@ export async function openAnyFile(file: File, all: readonly File[], isSearch: bo
   if (isBuilding && !isOwnFile) return (await loadBuilder()).importFiles(all)
   const found = await listDestinations(text, all)
   if (typeof found === 'object' && found.length > 0)
-    return found.length === 1 ? found[0]!.open() : openDialog({ shown: 'destination', choices: found })
+    return found.length === 1 || found[0]!.isClearWinner
+      ? found[0]!.open()
+      : openDialog({ shown: 'destination', choices: found })
   if (isSearch) return
   if (found) showNotice(typeof found === 'string' ? found : sizeLimitNotice(MAX_DESIGN_LENGTH))
   else if (isOwnFile || file.size === 0 || text.length > MAX_FILE_LENGTH) showNotice(error)

@@ -25,6 +25,8 @@ export interface ReadingRow extends Meaning {
   /** What a `%% rule:` line calls it. Undefined for a state that has rules of its own. */
   readonly subject: string | undefined
   readonly status: 'exact' | 'guessed' | 'unread'
+  /** True for a part that sets nothing, and whose meaning its author has not chosen. */
+  readonly hasNoEffect: boolean
   /** The rules in the form that the editor's lists change. */
   readonly sentences: readonly RuleText[]
   /** The nearest other meaning, if one is plausible. `own` names the reading in contrast to it. */
@@ -34,6 +36,8 @@ export interface ReadingRow extends Meaning {
     readonly other: Meaning
     /** Says which other label a number was taken from. The editor always asks about such a guess. */
     readonly borrowed: string | undefined
+    /** True if it is worth asking about only if it makes an ineffective design work. */
+    readonly isRepair: boolean
   }
 }
 
@@ -50,6 +54,8 @@ export interface DiagramReading {
   /** What the lists offer for a flowchart's conditions and steps. */
   readonly boxWording: DesignWording
   readonly trial: ReadingTrial
+  /** True if the design only ever makes the default decision, like a lock that grants nothing. */
+  readonly isIneffective: boolean
 }
 
 const ANSWER = /^[ \t]*%% rule: ((?:[^"\n]*?)(?: "[^"\n]*")?) means (.*)/

@@ -61,6 +61,8 @@ export interface DesignCheck {
   readonly parts: DesignParts | undefined
   /** Set for an informal diagram that can run. */
   readonly reading: DiagramReading | undefined
+  /** How much of the diagram the lab recognises. It only serves to compare labs. */
+  readonly recognition: number
   /** Source line of each transition, by part name. */
   readonly lines: Readonly<Record<string, number>>
 }

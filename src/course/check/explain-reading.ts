@@ -28,14 +28,32 @@ function listLooseBoxes({ parts }: DesignCheck): readonly string[] {
     .map(({ line, title }) => `Line ${line}: The box “${labelLines(title).join(' ')}” does nothing: it has no arrow.`)
 }
 
-/** Asks what a guess means. It names neither the alternative nor its verdict, which would give away the task's answer. */
+/**
+ * Asks “Does “release” mean “when a client asks to release”? …”. It names neither the alternative nor its verdict, which
+ * would give away the task's answer.
+ */
 const askAbout = ({ doubt, ends, text, words }: ReadingRow): string =>
   `Does ${words === '' ? `the arrow ${ends}` : `“${words}”`} mean “${text}”? ` +
   `It was judged so. ${doubt!.borrowed?.concat(' ') ?? ''}Confirm or change that.`
 
+/** A box with one of these words only ends its flowchart, so there is nothing to ask. */
+const ENDING = /^(?:end|done|finish(?:ed)?|stop|return|start)$/i
+
+/** Returns the first label that was not understood. The learner may have meant the very thing that the diagram lacks. */
+const findUnread = ({ reading }: DesignCheck): ReadingRow | undefined => {
+  const unread = reading?.rows.filter(
+    ({ status, subject, words }) => status === 'unread' && subject && !ENDING.test(words),
+  )
+  return unread?.find(({ kind }) => kind !== 'step') ?? unread?.[0]
+}
+
+/** Asks “What does “add one instance” mean?”, and suggests no meaning. */
+const askAboutUnread = ({ ends, words }: ReadingRow): string =>
+  `What does ${words === '' ? `the arrow ${ends}` : `“${words}”`} mean? Choose that in the table, and check again.`
+
 /**
- * Leads with the cause, unless a guess decides the verdict or a line was ignored. The cause then describes a diagram that
- * the learner may not have meant.
+ * Leads with the cause, unless a guess decides the verdict, a label is unread or a line was ignored. The cause then
+ * describes a diagram that the learner may not have meant.
  */
 export function explainReading(
   judged: TaskVerdict,
@@ -58,10 +76,12 @@ export function explainReading(
     ignored.length > 0 && !verdict.passed ? 'What remains of the diagram misses the requirement.' : verdict.text
   const quoted = unused.slice(0, MAX_LEADING)
   const sentences = ignored.length === 0 ? [outcome, ...quoted] : [...quoted, outcome]
+  const asked = deciding ?? (verdict.passed ? undefined : findUnread(review))
+  const question = deciding ? askAbout(deciding) : asked && askAboutUnread(asked)
   return {
     ...verdict,
-    text: [...(deciding ? [askAbout(deciding)] : []), ...sentences].join(' '),
-    ...(deciding && { questioned: deciding.subject! }),
+    text: [question ?? [], sentences].flat().join(' '),
+    ...(asked && { questioned: asked.subject! }),
     ...(readings.length > 0 && { readings }),
   }
 }

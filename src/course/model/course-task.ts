@@ -97,7 +97,7 @@ export interface Verdict<Run> {
   readonly shown?: number
   /** Diagrams only: a sentence for each informal label, with the rule that it ran as. */
   readonly readings?: readonly string[]
-  /** Diagrams only: the subject of the guessed arrow or box on whose meaning the verdict depends. */
+  /** Diagrams only: the subject of the guessed or unread arrow or box on whose meaning the verdict depends. */
   readonly questioned?: string
   /** Coding tasks only: the latest calls into the learner's class, ending with the one that broke a rule. */
   readonly calls?: readonly ShownCall[]

@@ -231,6 +231,24 @@ export async function findImporters(text: string, labs: readonly AnyLab[]): Prom
   return (await Promise.all(tried)).flat()
 }
 
+/** An importer that recognises a text as its own, and the error that it gives for it. */
+export interface ImporterRejection extends Pick<ImporterMatch, 'lab' | 'source'> {
+  readonly failed: string
+}
+
+/** Lists the labs that would read a text but for an error in it, such as `rate=${RATE}r/s` in an NGINX file. */
+export async function findRejections(text: string, labs: readonly AnyLab[]): Promise<readonly ImporterRejection[]> {
+  const tried = labs.map(async (lab) => {
+    for (const importer of await loadImporters(lab)) {
+      const read = await importText([importer], text)
+      if ('failed' in read && read.cause === 'content' && !read.isOtherData)
+        return [{ lab, source: importer.key, failed: read.failed }]
+    }
+    return []
+  })
+  return (await Promise.all(tried)).flat()
+}
+
 /** Prefixes an error with the line that its `near` strings lead to. Comment lines are skipped. */
 function withLine({ failed, near = [] }: ImportFailure, text: string): string {
   const code = text.replace(/^[ \t]*(?:#|\/\/).*/gm, '')

@@ -5,6 +5,8 @@ export interface Destination {
   readonly title: string
   /** What it makes of the text. */
   readonly note: string
+  /** Set for one that is so much likelier than the others that it opens without a question. */
+  readonly isClearWinner?: boolean
   open(): void
 }
 

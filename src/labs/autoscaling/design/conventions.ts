@@ -84,6 +84,8 @@ export const conventions: Conventions = {
     Evaluating: { names: /^(?:evaluat|check|analy[sz])/ },
   },
   transition,
+  subject: [UP, DOWN, /auto ?scal|\bhpa\b/, /replica|instance|\bpods?\b/, /\bcpu\b|utiliz/],
+  overloaded: { ifYes: 'CPU > upper', ifNo: 'CPU <= upper', decision: 'add addStep' },
   lasting,
   upkeep,
   // In “above the target by 10%”, the percentage is a tolerance, and not a level of CPU.

@@ -86,6 +86,7 @@ function testCooldown(question: Words, steps: readonly Words[]): FlowCondition {
     // A decision must not see the cooldown that it starts, so that takes effect at the next evaluation.
     before: 'cooldownEnd = nextCooldownEnd',
     performs: /cool|\b(?:start|set|reset|restart|record|update|save)\b.*\btime(?:r|stamp)?\b/,
+    settings: { 'the cooldown': duration },
     cooldown: { passes, starts: `nextCooldownEnd = now + ${duration}` },
   }
 }

@@ -97,6 +97,8 @@ export const conventions: Conventions = {
     Accepting: { names: /accept|normal|flowing|^(?:green|healthy|running|open)$/ },
   },
   transition,
+  subject: [/back ?pressure/, /queue|buffer/, /water ?mark|\b[hl]wm\b/, /producer/, /consumer/, /drain/],
+  overloaded: { ifYes: 'size >= capacity', ifNo: 'size < capacity', decision: 'red' },
   implied,
   findRole,
   // A queue that is full, or that blocks, may hold its producers back without losing an item.

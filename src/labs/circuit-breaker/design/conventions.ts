@@ -143,6 +143,7 @@ export const conventions: Conventions = {
     Closed: { names: /\bclose[sd]?\b|^(?:normal|healthy)$|^reset (?:the )?(?:circuit|breaker)/ },
   },
   transition,
+  subject: [/circuit/, /breaker/, /half ?open/, /\btrip/, /fail fast|fast fail|fallback/],
   doubt,
   // Rules that count failures differently agree in an outage, and differ under scattered errors.
   trial: { presets: ['outage', 'play'], settings: { play: { serverErrors: 0.1 } }, until: 60_000 },

@@ -26,6 +26,7 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
 export const conventions: Conventions = {
   states: { Aborted: { names: /abort|roll(?:ed|ing)? ?back|^failed$/, rule: 'window ends / roll back' } },
   transition,
+  subject: [/canary/, /roll(?:ed|ing)? ?back/, /promot/, /deploy|rollout/],
   trial: { presets: ['caught'], until: 300_000 },
   condition(words) {
     const guard = errorGuard(words)

@@ -105,6 +105,7 @@ const states = {
 export const conventions: Conventions = {
   states,
   transition: lockTransition,
+  subject: [/\b(?:un)?lock|mutex/, /\blease/, /acquir/, /\breleas/, /renew|\bttl\b/, /fencing|set ?nx/],
   // The clients choose when to send their messages.
   approximate: (arrow) => (lockTransition(arrow)?.[0]?.startsWith('after') ? undefined : lockTransition(arrow)),
   implied: ({ from, to }) => ((from === 'Free' || from === 'Ended') && to === 'Held' ? 'acquire' : undefined),

@@ -76,6 +76,12 @@ export const conventions: Conventions = {
     Alive: { names: /\balive\b|^(?:healthy|up|active|online|live)$/ },
   },
   transition,
+  subject: [/gossip|\bswim\b/, /suspect|suspicio/, /\balive\b/, /refut|incarnation/, /\back\b|indirect/],
+  // One event reports both, so an arrow for a member that leaves also takes those that are declared dead.
+  doubt: (rule, { words }) =>
+    rule === 'declared dead' && LEAVING.test(words.text) && !/dead|fail|confirm|time/.test(words.text)
+      ? { labels: ['another node reports that it has left, or is dead', 'not part of the mechanism'], rules: [] }
+      : undefined,
   // A detector learns that a probe has failed, but not how long ago the member last responded.
   approximate: (arrow) => (arrow.to === 'Suspect' ? transition(arrow) : undefined),
   implied: ({ from, to }) => (from !== undefined && (to === 'Alive' || to === 'Joining') ? 'alive anew' : undefined),

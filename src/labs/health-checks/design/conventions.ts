@@ -113,6 +113,7 @@ export const conventions: Conventions = {
     Healthy: { names: /\bhealthy|^(?:up|ready|alive|online|available|passing|active|in (?:service|rotation))$/ },
   },
   transition,
+  subject: [/health ?check|healthz/, /unhealthy/, /\bhealthy/, /liveness|readiness/, /degraded/, /rotation/],
   implied: ({ from, to }) =>
     (to === 'Healthy' && from !== undefined) || (from === 'Unhealthy' && to === 'Degraded') ? 'pass' : undefined,
   impliedCaveat: 'If it takes several passes or a fast one, write that.',

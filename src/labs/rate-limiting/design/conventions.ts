@@ -24,7 +24,9 @@ const BOOKKEEPING_QUESTIONS = anyOf(
 const STATES_SIZE = /(?:capacity|\bcap\b|max|burst|size)\D*\d|bucket (?:of |with )?\d+ tokens/
 
 /** Returns a token bucket with the capacity and refill rate that the flowchart's nodes give, or else the sliders'. */
-function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' | 'cap', string> {
+function bucketOf(
+  steps: readonly Words[],
+): Record<'before' | 'setup' | 'gain' | 'cap' | 'capacity' | 'refill', string> {
   const clauses = steps.flatMap(({ text }) => text.split(', ').map((clause) => readWords(clause)))
   const size = [...steps, ...clauses].find(({ count, duration, text }) => count && !duration && STATES_SIZE.test(text))
   // A step can give both numbers, so the rate is the count that shares a clause with the period.
@@ -37,6 +39,8 @@ function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' |
     gain: `tokens += ${earned}, refilled = now`,
     cap: `tokens = min(tokens, ${capacity})`,
     setup: `tokens = ${capacity}`,
+    capacity,
+    refill,
   }
 }
 
@@ -64,10 +68,11 @@ function condition(
     steps.some((each) => /window/.test(each.text) || statesLimit(each)) && !steps.some((each) => hasBucket(each.text))
   const isWindow =
     !hasBucket(subject) && (count !== undefined || /count|window|requests/.test(subject) || isDrawnAsWindow)
-  const { before, setup } = bucketOf(steps)
+  const { before, capacity, refill, setup } = bucketOf(steps)
+  const settings = { 'the capacity': capacity, 'the refill rate': refill.replace(' / ', ' per ') }
   const { takes, ...quota } = isWindow
     ? interpretWindowTest(words, [question, ...steps], isExhausted ? '>=' : '<')
-    : { guard: `tokens ${isExhausted ? '<' : '>='} cost`, before, setup, takes: 'tokens -= cost' }
+    : { guard: `tokens ${isExhausted ? '<' : '>='} cost`, before, setup, settings, takes: 'tokens -= cost' }
   return {
     ...quota,
     implies: isExhausted ? ['reject', 'allow'] : ['allow', 'reject'],
@@ -174,6 +179,8 @@ export const conventions: Conventions = {
     },
   },
   transition,
+  subject: [/rate ?limit/, /\btokens?\b/, /bucket/, /\b429\b|too many requests/, /quota/, /window/, /refill/],
+  overloaded: { ifYes: 'tokens < cost', ifNo: 'tokens >= cost', decision: 'reject' },
   condition,
   trial: { presets: ['boundary'], until: 60_000 },
   terms: {
@@ -192,7 +199,7 @@ export const conventions: Conventions = {
   // The question maintains the bucket, unless a formula shows that the steps do.
   step: (label, steps, written) =>
     steps.some(({ text }) => /(?:^|, )tokens ?[-+]?= /.test(text)) ? step(label, steps, written) : undefined,
-  // A request is allowed or rejected at once. It cannot be held back.
+  unsupportedCaveat: 'This lab allows or rejects a request at once. The traffic shaper’s lab lets packets wait.',
   unsupported: anyOf(
     /(?<=^|^(?:request|packet) )(?:queued?|enqueue|delay(?:ed)?|sleep)\b/,
     /^wait(?= for (?:a |next )?(?:token|refill)| \d| until|$)|(?<=^throttle\/)queue/,

@@ -40,7 +40,9 @@ const BOOKKEEPING_STEPS = anyOf(
 )
 
 /** A window's test, and the assignment with which an allowed request counts against it. */
-type WindowTest = Pick<FlowCondition, 'guard' | 'before' | 'setup' | 'performs' | 'doubt'> & { readonly takes: string }
+type WindowTest = Pick<FlowCondition, 'guard' | 'before' | 'setup' | 'performs' | 'doubt' | 'settings'> & {
+  readonly takes: string
+}
 
 /** Interprets a test of a count as a sliding window counter, a sliding log or a fixed window, whichever the nodes describe. */
 export function interpretWindowTest(test: Words, others: readonly Words[], comparison: '<' | '>='): WindowTest {
@@ -50,7 +52,9 @@ export function interpretWindowTest(test: Words, others: readonly Words[], compa
   const timed =
     others.find((step) => /window|last|past|older/.test(step.text) && step.duration) ?? others.find(statesLength)
   const period = lengthOf(test) ?? lengthOf(stated ?? timed ?? test) ?? 'window'
-  const bound = `${comparison} ${test.count ?? stated?.count ?? 'limit'}`
+  const limit = test.count ?? stated?.count ?? 'limit'
+  const bound = `${comparison} ${limit}`
+  const settings = { 'the limit': limit, 'the window': period }
   const restart = 'used = used * (now < windowEnd)'
   if (says(WEIGHTED_WORDS)) {
     const isNext = `(now >= windowEnd and now < windowEnd + ${period})`
@@ -62,10 +66,11 @@ export function interpretWindowTest(test: Words, others: readonly Words[], compa
       setup: 'windowEnd = 0 s',
       takes: 'used += 1',
       performs: BOOKKEEPING_STEPS,
+      settings,
     }
   }
   if ((says(SLIDING_WORDS) || (says(LOG_STEPS) && !says(COUNTER_STEPS))) && !says(/fixed window/))
-    return { guard: `admissions within ${period} ${bound}`, takes: '', performs: BOOKKEEPING_STEPS }
+    return { guard: `admissions within ${period} ${bound}`, takes: '', performs: BOOKKEEPING_STEPS, settings }
   return {
     ...(!says(COUNTER_STEPS) && !says(/fixed window/) && { doubt: LONE_TIMESTAMP }),
     guard: `used ${bound}`,
@@ -73,5 +78,6 @@ export function interpretWindowTest(test: Words, others: readonly Words[], compa
     setup: 'windowEnd = 0 s',
     takes: 'used += 1',
     performs: BOOKKEEPING_STEPS,
+    settings,
   }
 }

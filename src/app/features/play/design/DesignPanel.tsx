@@ -18,7 +18,9 @@ import { useMediaQuery } from '../../../ui/use-media.ts'
 import { useEarlierVersions } from '../../course/outline/use-earlier-versions.tsx'
 import { DesignTasks } from './DesignTasks.tsx'
 import { DesignWorkspace } from './DesignWorkspace.tsx'
+import { startReview } from './pasted.ts'
 import { ReferenceComparison } from './ReferenceComparison.tsx'
+import { ReviewButtons, ReviewLead, useReview } from './Review.tsx'
 import { chooseDesignSlot, editDraft, replaceDraft, runDesign, useDesignDraft } from './store.ts'
 
 /** The workbench's design view: the editor with its templates and comparison, or the diagram of running code. */
@@ -45,10 +47,12 @@ function DiagramEditor({ lab }: { readonly lab: AnyLab }) {
   const run = (written: string): void => {
     if (designSlot.review(written).runs) runDesign(written)
   }
+  const isReviewed = useReview(lab, isRunning)
   return (
-    <div className="design">
+    <div className="design" data-review={isReviewed || undefined}>
       <div className="design-tools">
-        {designSlot.all().length > 1 && (
+        {isReviewed && <ReviewLead lab={lab} />}
+        {!isReviewed && designSlot.all().length > 1 && (
           <fieldset className="design-choice" aria-label="Component to design">
             {designSlot.all().map((candidate) => (
               <button
@@ -63,9 +67,15 @@ function DiagramEditor({ lab }: { readonly lab: AnyLab }) {
             ))}
           </fieldset>
         )}
-        <TemplateMenu lab={lab} designSlot={designSlot} text={text} />
-        <DesignTasks lab={lab} />
-        <WidenButton />
+        {isReviewed ? (
+          <ReviewButtons />
+        ) : (
+          <>
+            <TemplateMenu lab={lab} designSlot={designSlot} text={text} />
+            <DesignTasks lab={lab} />
+            <WidenButton />
+          </>
+        )}
         <button
           type="button"
           className={`button small${isRunning ? '' : ' primary'}`}
@@ -77,10 +87,16 @@ function DiagramEditor({ lab }: { readonly lab: AnyLab }) {
           Run
         </button>
       </div>
-      <DesignWorkspace lab={lab} text={text} onChange={(next) => editDraft(lab, next)} onRun={run} opensSource />
-      {lab.main === DESIGN ? (
-        <ReferenceComparison lab={lab} />
-      ) : (
+      <DesignWorkspace
+        lab={lab}
+        text={text}
+        onChange={(next) => editDraft(lab, next)}
+        onRun={run}
+        onPaste={() => startReview({ lab: lab.id })}
+        opensSource
+      />
+      {!isReviewed && lab.main === DESIGN && <ReferenceComparison lab={lab} />}
+      {!isReviewed && lab.main !== DESIGN && (
         <p className="design-beside">The built-in reference runs until you press Run. {designSlot.about}</p>
       )}
     </div>

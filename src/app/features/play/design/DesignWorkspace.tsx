@@ -33,6 +33,8 @@ interface Props {
   readonly onChange: (text: string) => void
   /** Called for Ctrl or ⌘ + Enter in the source. */
   readonly onRun: (text: string) => void
+  /** Called when an informal diagram has been pasted into the source. */
+  readonly onPaste?: () => void
   /** Whether the source is shown at first. */
   readonly opensSource?: boolean
   /** Whether the text is the answer to a task, which reads informal labels more strictly. */
@@ -104,10 +106,13 @@ function useAskedRows({ lab, text, isTask, questioned }: Props, rows: readonly R
   const questions = useQuestions(lab.id, isTested ? text + (isTask ? TASK_MARKER : '') : undefined)
   const subjects = [questioned, ...questions.found.map(({ subject }) => subject)]
   // A task suggests no rule for an unread row.
-  const asked = rows.filter(
+  const open = rows.filter(
     ({ doubt, status, subject }) =>
       doubt && (doubt.borrowed ?? subjects.includes(subject)) && !(isTask && status === 'unread'),
   )
+  // The trials have put the question that repairs the design first.
+  const first = questioned ?? questions.found[0]?.subject
+  const asked = open.toSorted((a, b) => Number(b.subject === first) - Number(a.subject === first))
   return { asked, questions }
 }
 
@@ -135,6 +140,7 @@ export function DesignWorkspace(props: Props) {
     editor.setText(typed, !isPasted)
     if (!isPasted || !designSlot.review(typed).reading) return
     setPane('reading')
+    props.onPaste?.()
     requestAnimationFrame(() => document.querySelector<HTMLElement>('.design-reading')?.focus())
   }
   const edit = (diagnostic: Diagnostic): void => {

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { withVersionMarker } from '../../../../contract/design/design-slot.ts'
+import { unwrapDiagram } from '../../../../contract/design/fenced-diagrams.ts'
 import { loadModule } from '../../../ui/module-loading.ts'
 import type { CodeEditor, EditorProps } from './code-mirror.ts'
 
@@ -42,7 +43,7 @@ export function DesignEditor(props: EditorProps) {
           value={text}
           onChange={({ nativeEvent, target: { value } }) => {
             const isPasted = (nativeEvent as InputEvent).inputType === 'insertFromPaste'
-            onChange(isPasted ? withVersionMarker(value) : value, isPasted)
+            onChange(isPasted ? withVersionMarker(unwrapDiagram(value)) : value, isPasted)
           }}
           onKeyDown={({ ctrlKey, key, metaKey }) => key === 'Enter' && (ctrlKey || metaKey) && onRun(text)}
         />

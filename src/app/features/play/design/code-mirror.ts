@@ -3,6 +3,7 @@ import { type Diagnostic, linter } from '@codemirror/lint'
 import { Compartment, EditorState, type Extension, type Transaction } from '@codemirror/state'
 import { Decoration, EditorView, keymap, MatchDecorator } from '@codemirror/view'
 import { applyQuickFix, type DesignSlot, planVersionMarker } from '../../../../contract/design/design-slot.ts'
+import { unwrapDiagram } from '../../../../contract/design/fenced-diagrams.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { selectDesignReport } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -117,6 +118,7 @@ export function createEditor(parent: HTMLElement, props: () => EditorProps, care
     doc: props().text,
     selection: { anchor: caret ?? 0 },
     extensions: [
+      EditorView.clipboardInputFilter.of(unwrapDiagram),
       markNewText,
       slotConfig.of([]),
       linter((linted) => diagnostics(linted, props()), { delay: 150 }),

@@ -1,31 +1,43 @@
-import { formatCount } from '../../../../base/units.ts'
-import { DESIGN, withVersionMarker } from '../../../../contract/design/design-slot.ts'
-import type { AnyLab } from '../../../../contract/lab.ts'
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
+import { listFencedDiagrams } from '../../../../contract/design/fenced-diagrams.ts'
 import type { Destination } from '../../../state/page/dialogs.ts'
 import { playLink } from '../../../state/page/lab-links.ts'
 import { fetchLabs, withInterpreter } from '../../../state/session/loaded-labs.ts'
-import { countProblems } from './reading/as-states.ts'
+import { startReview } from './pasted.ts'
+import { hasClearWinner, type RankedLab, rankLabs } from './recognition.ts'
 import { replaceDraft } from './store.ts'
 
-function openInEditor(lab: AnyLab, text: string): void {
-  replaceDraft(lab, text, '')
+function openInEditor({ design, lab }: RankedLab, others: readonly Destination[], diagrams: number): void {
+  replaceDraft(lab, design, '')
+  startReview({ lab: lab.id, others, diagrams })
   location.hash = `${playLink(lab.id)}?picture=${DESIGN}`
 }
 
-/** Lists the labs that can run a Mermaid diagram, those that read most of it first. If none can, each has its editor. */
-export async function listDesignLabs(diagram: string): Promise<readonly Destination[]> {
-  const text = withVersionMarker(diagram)
-  const reviews = (await withInterpreter(fetchLabs())).flatMap((lab) => {
-    if (!lab.designSlot) return []
-    const review = lab.designSlot.selectedBy(text).review(text)
-    return [{ lab, problems: countProblems(review), runs: review.runs }]
-  })
-  const running = reviews.filter(({ runs }) => runs)
-  return (running.length > 0 ? running : reviews)
-    .toSorted((a, b) => a.problems - b.problems)
-    .map(({ lab, problems }) => ({
-      title: lab.title,
-      note: `Opens it in the design editor${problems > 0 ? `, which reports ${formatCount(problems, 'problems')}` : ''}.`,
-      open: () => openInEditor(lab, text),
-    }))
+/**
+ * Lists the labs that can run a Mermaid diagram, those that recognise most of it first. If none can, each has its editor.
+ * `systems` are the builder's ways to read it.
+ */
+export async function listDiagramDestinations(
+  text: string,
+  systems: readonly Destination[],
+): Promise<readonly Destination[]> {
+  const ranked = rankLabs(await withInterpreter(fetchLabs()), text)
+  // A flowchart without a decision is more likely to show services than a mechanism.
+  const mayBeSystem = systems.length > 0 && !text.includes('{')
+  const isClear = hasClearWinner(ranked) && (!mayBeSystem || (ranked[0]!.runs && ranked[0]!.isEffective))
+  const labs = ranked.map(
+    (each, index): Destination => ({
+      title: each.lab.title,
+      note: `Runs it as ${each.lab.designSlot!.selectedBy(each.design).title.toLowerCase()}. ${each.lab.question}`,
+      isClearWinner: isClear && index === 0,
+      open: () =>
+        openInEditor(
+          each,
+          all.filter((other) => other !== labs[index]),
+          listFencedDiagrams(text).length,
+        ),
+    }),
+  )
+  const all: readonly Destination[] = mayBeSystem && !isClear ? [...systems, ...labs] : [...labs, ...systems]
+  return all
 }

@@ -4,6 +4,7 @@ import type { Importer } from '../../../../contract/tools.ts'
 import { locateInFiles } from '../../../../formats/syntax/project.ts'
 import {
   findImporters,
+  findRejections,
   type ImportError,
   type ImporterMatch,
   importText,
@@ -25,7 +26,11 @@ const getOpenLab = (): AnyLab | undefined =>
   usePage.getState().page.kind === 'lab' ? useSession.getState().lab : undefined
 
 /** Navigates to an importer's lab and opens its dialog with the text. */
-export function openImport({ lab, source }: ImporterMatch, text: string, skipped: readonly string[] = []): void {
+export function openImport(
+  { lab, source }: Pick<ImporterMatch, 'lab' | 'source'>,
+  text: string,
+  skipped: readonly string[] = [],
+): void {
   if (getOpenLab()?.id !== lab.id) location.hash = playLink(lab.id)
   openDialog({ shown: 'import', source, text, skipped })
 }
@@ -55,6 +60,19 @@ async function listImports(
   }))
 }
 
+/** The user may have come for a lab that rejects the text, so that lab is listed too, with its error. */
+async function listRejections(
+  text: string,
+  labs: readonly AnyLab[],
+  skipped: readonly string[],
+): Promise<readonly Destination[]> {
+  return (await findRejections(text, labs)).map((rejection) => ({
+    title: rejection.lab.title,
+    note: `Cannot read it yet. ${locateInFiles(rejection.failed, text)}`,
+    open: () => openImport(rejection, text, skipped),
+  }))
+}
+
 /**
  * Lists the imports that accept a project: those of the open lab, or else those of all labs. Without any, it returns the
  * error, or undefined if nothing recognised the files.
@@ -70,7 +88,8 @@ export async function findImports(files: readonly File[]): Promise<readonly Dest
   if (own.length > 0) return own
   const labs = await fetchLabs()
   const found = await listImports(text, labs, skipped)
-  if (found.length > 0) return found
+  const others = labs.filter(({ title }) => !found.some((each) => each.title === title))
+  if (found.length > 0) return [...found, ...(await listRejections(text, others, skipped))]
   const matching = findMatchingLab(text, labs)
   if (matching) return [{ title: matching.lab.title, note: matching.summary, open: () => openMatchingLab(matching) }]
   return importSnippet(text, labs, skipped)

@@ -12,6 +12,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { listLabs } from '../catalog/lab-list.ts'
 import { useAllLabs } from '../catalog/use-all-labs.ts'
 import { listCommands } from './commands.ts'
+import { earlySearch } from './early-search.ts'
 import { buildSearchEntries, type SearchEntry } from './entries.ts'
 import { createSearch, type SearchResults } from './search.ts'
 
@@ -52,7 +53,7 @@ function useSearchResults(typed: string, palette: boolean): SearchResults {
 
 /** A search field with results. In `palette` mode the list is always open and includes commands. */
 export default function SearchBox({ palette = false }: { readonly palette?: boolean }) {
-  const [{ typed, at }, setQuery] = useState({ typed: '', at: 0 })
+  const [{ typed, at }, setQuery] = useState({ typed: palette ? '' : earlySearch.text, at: 0 })
   const [focused, setFocused] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   const id = useId()
@@ -61,6 +62,9 @@ export default function SearchBox({ palette = false }: { readonly palette?: bool
   const count = found.entries.length
   const highlight = Math.min(at, count - 1)
   useEffect(() => (palette ? undefined : setPageShortcuts({ '/': () => field.current?.focus() })), [palette])
+  useEffect(() => {
+    if (earlySearch.text !== '' && !palette) field.current?.focus()
+  }, [palette])
   const handleKeyDown = (event: KeyboardEvent): void => {
     if (!open || event.nativeEvent.isComposing || !['ArrowDown', 'ArrowUp', 'Enter'].includes(event.key)) return
     event.preventDefault()

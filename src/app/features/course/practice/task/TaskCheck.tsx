@@ -142,14 +142,23 @@ function HelpButtons({ attempt: { offeredHints, showsReference, toggleReference,
   )
 }
 
+const HEADINGS = {
+  solved: { tone: 'fine', title: 'Solved' },
+  passes: { tone: 'fine', title: 'This answer passes' },
+  asks: { tone: 'caution', title: 'First, a question' },
+  fails: { tone: 'failed', title: 'Not yet' },
+} as const
+
 function Verdict({ attempt }: AttemptProps) {
   const { task, verdict, source, show } = attempt
   if (!verdict) return null
   const { passed, text, evidence, readings, run, shown = -1 } = verdict
   const requirements = 'requirements' in task ? task.requirements : []
-  const missed = describeMissedGoal(task, verdict)
+  // The diagram that failed may not be the one that the learner meant.
+  const isQuestion = !passed && verdict.questioned !== undefined
+  const missed = isQuestion ? undefined : describeMissedGoal(task, verdict)
   const tested = !passed && requirements.length > 1 ? requirements[shown] : undefined
-  const tone = passed ? 'fine' : 'failed'
+  const { tone, title } = HEADINGS[passed ? (source === 'own' ? 'solved' : 'passes') : isQuestion ? 'asks' : 'fails']
   const showFailure = (): void => {
     if (run) void show(run)
     revealRun()
@@ -157,7 +166,7 @@ function Verdict({ attempt }: AttemptProps) {
   return (
     <div className="task-verdict" data-tone={tone}>
       <strong>
-        <ToneShape tone={tone} /> {!passed ? 'Not yet' : source === 'own' ? 'Solved' : 'This answer passes'}
+        <ToneShape tone={tone} /> {title}
       </strong>
       {missed && <p className="task-missed">{missed}</p>}
       <p>{passed && mustKeep(attempt) ? 'It counts as solved once you keep it as your answer.' : text}</p>

@@ -11,6 +11,7 @@ import { applyAnswer } from '../drawing/edits.ts'
 import type { EditedDesign } from '../drawing/sentence.ts'
 import { toStateDiagram } from './as-states.ts'
 import { RowEditor } from './RowEditor.tsx'
+import { RANKS, rankRow } from './row-order.ts'
 import type { Questions } from './use-questions.ts'
 
 interface Props {
@@ -32,17 +33,21 @@ interface QuestionProps {
   readonly onAnswer: (rules: readonly string[]) => void
 }
 
-function Question({ row: { doubt, rules }, trial, onAnswer }: QuestionProps) {
+const NOTHING = 'not part of the mechanism'
+
+function Question({ row: { doubt, kind, rules }, trial, onAnswer }: QuestionProps) {
   const offer = (label: string, meant: readonly string[], value?: string) => (
     <button type="button" className="button small" onClick={() => onAnswer(meant)}>
       {capitalize(label)}
       {value && <b>{value}</b>}
     </button>
   )
+  const isUnset = rules.length === 0 && kind !== 'state'
   if (!trial)
     return (
       <div className="design-question">
         {doubt!.borrowed} Is this what you meant? {offer('Yes, keep it', rules)}
+        {offer(NOTHING, [])}
       </div>
     )
   const { figure, otherDesign, scenario, until, values } = trial
@@ -56,8 +61,9 @@ function Question({ row: { doubt, rules }, trial, onAnswer }: QuestionProps) {
           two test runs
         </button>
       </p>
-      {offer(doubt!.own, rules, values[0])}
+      {offer(isUnset ? NOTHING : doubt!.own, rules, values[0])}
       {offer(doubt!.other.text, doubt!.other.rules, values[1])}
+      {!isUnset && doubt!.other.rules.length > 0 && offer(NOTHING, [])}
     </div>
   )
 }
@@ -73,14 +79,16 @@ function summarize({ asked, questions: { job }, reading: { rows }, warnings }: P
   return job.running ? 'Testing the guesses…' : open.filter(Boolean).join(', ') || 'No questions'
 }
 
-/** Shows how each arrow and box was read: first the questions, then what is unread or has a warning, then the rest. */
+/** Shows how each arrow and box was read, in the order of `RANKS`. Those without an effect are folded. */
 export function ReadingTable(props: Props) {
   const { design, reading, warnings, questions, asked, isTask, onChange } = props
   const root = useRef<HTMLTableElement>(null)
   const [edited, setEdited] = useState<string>()
   const listWarnings = (row: ReadingRow) => warnings.filter((each) => isAbout(each, row))
-  const rank = (row: ReadingRow): number =>
-    asked.includes(row) ? 0 : row.status === 'unread' ? 1 : listWarnings(row).length > 0 ? 2 : 3
+  const rank = (row: ReadingRow): number => rankRow(row, asked, listWarnings(row).length > 0)
+  const [showsAll, setShowsAll] = useState(false)
+  const sorted = [...reading.rows.entries()].toSorted(([, a], [, b]) => rank(a) - rank(b))
+  const folded = sorted.filter(([, row]) => rank(row) === RANKS.withoutEffect)
   const change = (text: string): void => {
     setEdited(undefined)
     onChange(text)
@@ -99,13 +107,13 @@ export function ReadingTable(props: Props) {
     const isBox = kind === 'condition' || kind === 'step'
     const close = (): void => {
       setEdited(undefined)
-      root.current?.querySelector<HTMLElement>('[aria-expanded="true"]')?.focus()
+      root.current?.querySelector<HTMLElement>('th + td > [aria-expanded="true"]')?.focus()
     }
     const isEdited = subject !== undefined && subject === edited
     const trial = isTask ? undefined : questions.found.find((each) => each.subject === subject)
     const meaning = status === 'unread' && row.rules.length === 0 ? 'Choose its meaning' : capitalize(text)
     return (
-      <tbody key={index} data-open={rank(row) < 3 || undefined}>
+      <tbody key={index} data-open={rank(row) < RANKS.read || undefined}>
         <tr>
           <th scope="row">
             {words}
@@ -180,9 +188,25 @@ export function ReadingTable(props: Props) {
             <p className="design-remark">A task is stricter than Play: it adds no condition and skips no number.</p>
           )}
         </caption>
-        {[...reading.rows.entries()]
-          .toSorted(([, a], [, b]) => rank(a) - rank(b))
-          .map(([index, row]) => renderRow(row, index))}
+        {sorted.slice(0, sorted.length - folded.length).map(([index, row]) => renderRow(row, index))}
+        {folded.length > 0 && (
+          <tbody>
+            <tr>
+              <td colSpan={2}>
+                <button
+                  type="button"
+                  className="design-word"
+                  aria-expanded={showsAll}
+                  onClick={() => setShowsAll(!showsAll)}
+                >
+                  {formatCount(folded.length, 'parts')} with no effect
+                  <ChevronDown size={12} aria-hidden />
+                </button>
+              </td>
+            </tr>
+          </tbody>
+        )}
+        {showsAll && folded.map(([index, row]) => renderRow(row, index))}
       </table>
       {failure !== undefined && <LoadError what="Testing the guesses" failure={failure} onRetry={retry} />}
     </>

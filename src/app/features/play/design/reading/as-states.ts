@@ -2,7 +2,7 @@ import { listAnswers } from '../../../../../contract/design/design-reading.ts'
 import type { DesignCheck } from '../../../../../contract/design/design-slot.ts'
 import type { EditedDesign } from '../drawing/sentence.ts'
 
-export const countProblems = ({ diagnostics }: DesignCheck): number =>
+const countProblems = ({ diagnostics }: DesignCheck): number =>
   diagnostics.filter(({ isWarning, severity }) => isWarning || severity !== 'note').length
 
 /** People draw states as a flowchart without questions. Returns its arrows as a state diagram, if that has fewer problems. */
