@@ -153,7 +153,7 @@ test('the home page searches for pasted words, and leads a snippet to its lab, w
     .getByRole('dialog', { name: 'Import health checks' })
     .getByRole('button', { name: /^Start a run/ })
     .click()
-  await expect(page.locator('.play-hint')).toContainText('This run opened with')
+  await expect(page.locator('.play-hint')).toContainText('The imported settings are running.')
   await expect(page.locator('.notice')).toHaveCount(0)
 })
 

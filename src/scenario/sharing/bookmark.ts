@@ -43,6 +43,12 @@ export interface DisplayOptions {
   readonly playing?: boolean | undefined
   /** The timeline has the stage's width and all of its charts. */
   readonly expanded?: boolean | undefined
+  /** The results show the breaking points. */
+  readonly breakingPoints?: boolean | undefined
+  /** The settings come from an imported configuration. */
+  readonly imported?: boolean | undefined
+  /** The keys of the settings whose values that import assumed, separated by commas. */
+  readonly assumed?: string | undefined
   /** What the open Why panel explains: `WHY_SENTENCE`, a part's name, or that name and an event number as `name~12`. */
   readonly why?: string | undefined
   /** The time, in milliseconds, of an earlier caption that was still being read when the run was paused. */
@@ -79,6 +85,9 @@ export function parseDisplayOptions(link: string): DisplayOptions {
     course: query.get('course') || undefined,
     playing: query.get('playing') === 'true' || undefined,
     expanded: query.get('expanded') === 'true' || undefined,
+    breakingPoints: query.get('breakingPoints') === 'true' || undefined,
+    imported: query.get('imported') === 'true' || undefined,
+    assumed: query.get('assumed') || undefined,
     why: query.get('why') || undefined,
     captionAt: Number(query.get('captionAt')) || undefined,
     walkthrough: query.get('walkthrough') || undefined,

@@ -21,6 +21,10 @@ const TradeOff = lazyComponent('The trade-off', () => import('../../features/pla
 const ServiceTable = lazyComponent('The services', () =>
   afterFirstPicture(() => import('../../features/builder/system/ServiceTable.tsx')),
 )
+const BreakingPoints = lazyComponent(
+  'The breaking points',
+  () => import('../../features/play/breaking-points/BreakingPoints.tsx'),
+)
 const EventLog = lazyComponent('The log', () => import('../../features/play/inspect/EventLog.tsx'))
 
 interface ResultsColumnProps {
@@ -29,7 +33,7 @@ interface ResultsColumnProps {
   readonly isInStage: boolean
 }
 
-/** The results of the run: Charts, Why and Log. */
+/** The results of the run: Charts, Why, Log and Breaking points. */
 export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
   const { tab, tabs } = useResultsTabs()
   const tuning = useSession((session) => (selectWalkthrough(session) ? undefined : getTuning(session)))
@@ -61,6 +65,7 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
           </PlayResults>
         )}
         {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} />}
+        {tab === 'breaking-points' && <BreakingPoints key={lab.id} lab={lab} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
         {isShort && mainChart}

@@ -1,11 +1,11 @@
 import * as v from 'valibot'
-import { tryParseJson } from '../../../base/json.ts'
+import { isSameJson, tryParseJson } from '../../../base/json.ts'
 import { salvage } from '../../../base/salvage.ts'
 import type { Millis } from '../../../base/units.ts'
 import { exampleOf } from '../../../contract/example.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { SharedScenario } from '../../../scenario/scenario.ts'
-import { type DisplayOptions, withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { type DisplayOptions, parseDisplayOptions, withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import { encodeLink, encodeShortLink, type LinkTarget, readLink } from '../../../scenario/sharing/codec.ts'
 import { type FileReadResult, parseScenarioFile, serializeScenarioFile } from '../../../scenario/sharing/file.ts'
 import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
@@ -13,7 +13,7 @@ import { type NoticeAction, onBeforeReload, recoveryActions } from '../../ui/rec
 import { toLinkFields } from '../session/comparison.ts'
 import { useDrag } from '../session/dragged.ts'
 import { isStepUnchanged, useLesson } from '../session/lesson.ts'
-import { getLoadedLab } from '../session/loaded-labs.ts'
+import { getLoadedLab, useLoadedLabs } from '../session/loaded-labs.ts'
 import { pendingOpen } from '../session/pending-open.ts'
 import { findExampleOrigin } from '../session/scenario-edits.ts'
 import { type Session, type Snapshot, showNotice, useSession } from '../session/session.ts'
@@ -122,10 +122,8 @@ export function persistCurrentRun(): void {
     if (before.shown === 'share' && !pendingOpen.current && getHistoryEntryId() === activeEntry) updateUrl()
   })
   useViewEdits.subscribe(writeSoon)
-  usePanels.subscribe(
-    ({ isExpanded, isWhyOpen }, before) =>
-      (isWhyOpen !== before.isWhyOpen || isExpanded !== before.isExpanded) && writeSoon(),
-  )
+  const linked = ['isExpanded', 'isWhyOpen', 'showsBreakingPoints'] as const
+  usePanels.subscribe((panels, before) => linked.some((field) => panels[field] !== before[field]) && writeSoon())
   usePreferences.subscribe(({ diagram }, before) => diagram !== before.diagram && writeSoon())
 }
 
@@ -168,6 +166,14 @@ export function saveRunAs(entryId: string): void {
   saveRunForEntry(entryId, { ...stored, origin, replaced, playing, lessonStep, undoHistory: { past, future } })
 }
 
+/** Marks a link as that of an import, for as long as its run starts with the imported and assumed values. */
+function describeImport({ received = '' }: Session, { scenario }: SharedScenario): DisplayOptions {
+  const { assumed, imported } = parseDisplayOptions(received)
+  const read = imported ? parseSavedRun({ run: received }, useLoadedLabs.getState().labs) : undefined
+  if (read?.kind !== 'lab') return {}
+  return isSameJson(read.shared.scenario.params, scenario.params) ? { imported, assumed } : {}
+}
+
 /**
  * Returns where a link to the current run opens, and what it shows there. A playing run opens playing, where its clip
  * starts. A lesson step chooses its own view, and opens paused once something has happened in it.
@@ -186,6 +192,7 @@ export function toOpening(
     options: {
       say: session.sentence,
       ...view,
+      ...describeImport(session, shared),
       captionAt: playing || active ? undefined : session.frame?.captionAt,
       playing: isPlaying && rewound.position !== undefined,
     },

@@ -14,6 +14,8 @@ interface PanelState {
   /** Whether the results take the place of the stage's figures. */
   readonly isExpanded?: boolean
   readonly isWhyOpen?: boolean
+  /** It is not stored like the other tabs, because showing it starts a search. */
+  readonly showsBreakingPoints?: boolean
   readonly tool?: SideTool | undefined
   /** The lab whose "Read more" section is expanded. */
   readonly readMore?: string | undefined
@@ -62,22 +64,23 @@ export function useLeadsWithPicture(): boolean {
   return useSession(({ design, lab, preset }) => preset === PLAY && !design && lab?.play !== undefined)
 }
 
-/** A phone opens with `opening`, unless the link has an expanded timeline. */
+/** A phone opens with `opening`, unless the link has an expanded timeline or the breaking points. */
 export function selectFigure(
-  { isWhyOpen, isExpanded, figure }: PanelState,
+  { isWhyOpen, isExpanded, figure, showsBreakingPoints }: PanelState,
   opening: PhoneFigure = 'diagram',
 ): PhoneFigure {
   if (isWhyOpen) return 'results'
-  return figure ?? (isExpanded ? 'results' : opening)
+  return figure ?? (isExpanded || showsBreakingPoints ? 'results' : opening)
 }
 
 export const showFigure = (figure: PhoneFigure): void => usePanels.setState({ figure, isWhyOpen: false })
 
 /** Reveals a tab of the right column. */
-export function showResultsTab(tab: ResultsTab): void {
+export function showResultsTab(tab: ResultsTab | 'breaking-points'): void {
   if (tab === 'why') usePanels.setState({ isWhyOpen: true })
   else showFigure('results')
-  setPreferences({ resultsTab: tab === 'why' ? 'charts' : tab, guideOpen: true })
+  usePanels.setState({ showsBreakingPoints: tab === 'breaking-points' })
+  setPreferences({ resultsTab: tab === 'why' || tab === 'breaking-points' ? 'charts' : tab, guideOpen: true })
   // A tablet's page scrolls below a tall view.
   document.querySelector('.stacked main > #results-column')?.scrollIntoView()
 }

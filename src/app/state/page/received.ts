@@ -7,15 +7,23 @@ import { useLesson } from '../session/lesson.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
 import { getTuning, type Session, useSession } from '../session/session.ts'
 import { parseSavedRun } from './history.ts'
+import { selectShownLimit } from './shown-limit.ts'
 
 /** What a link or file contained when it was opened. */
 export interface Received extends SharedScenario {
   readonly message: string | undefined
+  /** Whether it has only the settings of an imported configuration, without a message or actions. */
+  readonly isImport: boolean
+  /** The settings to which that import gave a value that the configuration did not state. */
+  readonly assumed: readonly string[]
 }
 
 const parseReceived = rememberLast((run: string): Received | undefined => {
   const read = parseSavedRun({ run }, useLoadedLabs.getState().labs)
-  return read.kind === 'lab' ? { ...read.shared, message: parseDisplayOptions(run).say } : undefined
+  if (read.kind !== 'lab') return undefined
+  const { assumed, imported = false, say } = parseDisplayOptions(run)
+  const isImport = imported && !say && read.shared.scenario.acts.length === 0
+  return { ...read.shared, message: say, isImport, assumed: assumed?.split(',') ?? [] }
 })
 
 export const selectReceived = ({ received }: Session): Received | undefined =>
@@ -25,11 +33,18 @@ export const selectReceived = ({ received }: Session): Received | undefined =>
 export const selectReceivedInPlay = (session: Session): Received | undefined =>
   session.lab?.play && (session.preset ?? PLAY) === PLAY ? selectReceived(session) : undefined
 
+/** Lists the settings that still have the value that an import assumed. */
+export function listAssumed(session: Session): readonly string[] {
+  const received = selectReceived(session)
+  const isKept = (key: string): boolean => received?.scenario.params[key] === session.frame?.params[key]
+  return received?.assumed.filter((key) => Object.hasOwn(received.scenario.params, key) && isKept(key)) ?? []
+}
+
 /** Returns the acts that are not this visitor's: those that a task, a lesson step or Tune scheduled, and those of a link. */
 export function listOthersActs(): Record<'scheduled' | 'received', readonly PlannedAct[]> {
   const { active, formerActs = [] } = useLesson.getState()
   const session = useSession.getState()
-  const isPrepared = session.judged ?? getTuning(session)?.ownRun
+  const isPrepared = session.judged ?? getTuning(session)?.ownRun ?? selectShownLimit(session)
   return {
     scheduled: (isPrepared ? session.frame : active)?.scenario.acts ?? formerActs,
     received: selectReceived(session)?.scenario.acts ?? [],

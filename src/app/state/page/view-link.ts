@@ -48,6 +48,7 @@ export function describeView({ lab, preset, speed, pinned, pinnedEvent }: Sessio
     edits: getViewEdits(lab.id, picture),
     speed: isUsualSpeed ? undefined : speed,
     expanded: usePanels.getState().isExpanded || undefined,
+    breakingPoints: usePanels.getState().showsBreakingPoints || undefined,
     why: usePanels.getState().isWhyOpen ? (part ?? WHY_SENTENCE) : undefined,
   }
 }

@@ -254,11 +254,12 @@ export function applyDisplayOptions({
   speed,
   course,
   expanded = false,
+  breakingPoints = false,
 }: DisplayOptions): void {
   const { lab } = useSession.getState()
   const known = PLAYBACK_SPEEDS.find((item) => item === speed)
   setSentence(say)
-  usePanels.setState({ isExpanded: expanded })
+  usePanels.setState({ isExpanded: expanded, showsBreakingPoints: breakingPoints })
   showCourseItem(course)
   if (lab && viewKey !== undefined) {
     selectView(lab.id, viewKey)

@@ -1,11 +1,15 @@
-import { selectResultsTab, usePanels } from '../../../state/page/panels.ts'
+import { labsWithBreakingPoints } from '../../../../labs/breaking-point-catalog.ts'
+import { selectResultsTab, type showResultsTab, usePanels } from '../../../state/page/panels.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 
 /** The tabs of the results, and the selected one. Run details has a tab while it is open or an invariant is violated. */
 export function useResultsTabs() {
   const preferred = usePreferences(selectResultsTab)
-  const tab = usePanels(({ isWhyOpen }) => (isWhyOpen ? 'why' : preferred))
+  const hasLimits = useSession(({ lab }) => labsWithBreakingPoints.includes(lab?.id ?? ''))
+  const tab = usePanels(({ isWhyOpen, showsBreakingPoints }): Parameters<typeof showResultsTab>[0] =>
+    isWhyOpen ? 'why' : showsBreakingPoints && hasLimits ? 'breaking-points' : preferred,
+  )
   const violated = useSession(
     ({ detail }) => detail?.invariantStatuses.filter(({ state }) => state === 'broken').length,
   )
@@ -13,7 +17,12 @@ export function useResultsTabs() {
     { key: 'charts', label: 'Charts' },
     { key: 'why', label: 'Why' },
     { key: 'log', label: 'Log' },
+    { key: 'breaking-points', label: 'Breaking points' },
     { key: 'details', label: 'Run details', note: violated ? `${violated} violated` : undefined },
   ] as const
-  return { tab, tabs: tabs.filter(({ key }) => key !== 'details' || tab === key || violated) }
+  const isOffered = { details: tab === 'details' || Boolean(violated), 'breaking-points': hasLimits }
+  return {
+    tab,
+    tabs: tabs.filter(({ key }) => (key === 'details' || key === 'breaking-points' ? isOffered[key] : true)),
+  }
 }

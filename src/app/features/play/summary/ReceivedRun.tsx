@@ -26,7 +26,9 @@ export function useReceivedRun(lab: AnyLab): Received | undefined {
   const received = useSession((session) => (session.received === dismissed ? undefined : selectReceivedInPlay(session)))
   if (!received) return undefined
   const { acts, params } = received.scenario
-  return received.message || acts.length > 0 || listUnusualSettings(lab, params).length > 0 ? received : undefined
+  return received.message || received.isImport || acts.length > 0 || listUnusualSettings(lab, params).length > 0
+    ? received
+    : undefined
 }
 
 /** A story tells only what has been played, and a playing link starts before its actions. */
@@ -38,7 +40,8 @@ async function showWhatHappened(lab: AnyLab, { acts }: Received['scenario']): Pr
   await showWalkthrough()
 }
 
-function showHint(): void {
+/** Replaces what was received by the hint. */
+export function showHint(): void {
   flushSync(() => useDismissedLink.setState(useSession.getState().received ?? '', true))
   const hint = document.getElementById('play-hint-text')
   hint?.setAttribute('tabindex', '-1')

@@ -1,10 +1,12 @@
 import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { selectShownLimit } from '../../../state/page/shown-limit.ts'
 import { findPreset } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { ScrollPane } from '../../../ui/ScrollPane.tsx'
 import { Explained } from '../../../ui/terms/Explained.tsx'
 import { useScenarioSummary } from './Headline.tsx'
+import { ImportedRun, ShownTrial } from './LimitNotes.tsx'
 import { PausePointActions } from './PausePointActions.tsx'
 import { PlayHint } from './PlayHint.tsx'
 import { ReceivedRun, useReceivedRun } from './ReceivedRun.tsx'
@@ -16,6 +18,9 @@ export function ScenarioSummary({ lab }: { readonly lab: AnyLab }) {
   const isGuided = preset !== undefined && !isFreePlay(lab, preset.key)
   const [headline, text] = useScenarioSummary() ?? (isGuided ? [preset.watch, preset.description] : [])
   const received = useReceivedRun(lab)
+  const limit = useSession(selectShownLimit)
+  if (limit) return <ShownTrial {...limit} />
+  if (received?.isImport) return <ImportedRun lab={lab} {...received} />
   if (received) return <ReceivedRun lab={lab} {...received} />
   return (
     <div className="scenario-summary hint-box" data-guided={isGuided}>

@@ -1,15 +1,10 @@
+import { startImportedRun, withCurrentSettings } from './start-run.ts'
 import './import.css'
 import { FileUp } from 'lucide-react'
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import {
-  applyDependentBounds,
-  defaults,
-  type Params,
-  type ParamValue,
-  type ParamValues,
-} from '../../../../contract/param.ts'
+import { applyDependentBounds, type Params, type ParamValue, type ParamValues } from '../../../../contract/param.ts'
 import type { Importer } from '../../../../contract/tools.ts'
 import { formatOf, locateInFiles } from '../../../../formats/syntax/project.ts'
 import {
@@ -22,16 +17,10 @@ import {
 } from '../../../../scenario/config/import.ts'
 import { describeSkipped } from '../../../../scenario/config/project-files.ts'
 import { sizeLimitNotice } from '../../../../scenario/notice.ts'
-import { neededRunLength } from '../../../../scenario/run-length.ts'
 import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
 import { formatActiveWarnings } from '../../../../scenario/warnings.ts'
-import { encodeRun } from '../../../state/page/history.ts'
 import { useImportedNames } from '../../../state/page/imported-names.ts'
-import { PLAYBACK_SPEEDS, setSpeed } from '../../../state/run/playback.ts'
-import { restartWithSettings } from '../../../state/run/run.ts'
-import { currentScenario } from '../../../state/run/simulation-connection.ts'
 import { useLabTools } from '../../../state/session/lab-tools.ts'
-import { setReceived, useSession } from '../../../state/session/session.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { LoadError } from '../../../ui/LoadError.tsx'
 import { loadModule } from '../../../ui/module-loading.ts'
@@ -135,7 +124,7 @@ export default function ImportDialog({ lab, source, initialText = '', skipped = 
           className="button primary"
           disabled={names.length === 0}
           onClick={() => {
-            if (set) startImportedRun(lab, set, found.label)
+            if (set) void startImportedRun(lab, set, found)
             if (isMechanism) useImportedNames.setState({ [lab.id]: wanted ?? firstName(read) })
             saveTypedText(dialog, '', text)
             onClose()
@@ -150,25 +139,6 @@ export default function ImportDialog({ lab, source, initialText = '', skipped = 
     </Dialog>
   )
 }
-
-/** Playback of an imported run is sped up until its longest duration fits into about this much real time. */
-const PLAYBACK_TIME = 120_000
-
-function startImportedRun(lab: AnyLab, set: ParamValues, change: string): void {
-  const needed = neededRunLength(lab, withCurrentSettings(lab, set)) / PLAYBACK_TIME
-  restartWithSettings(set, change)
-  // The hint's experiment would replace the imported settings, so they take its place, as those of a link do.
-  const scenario = currentScenario()
-  if (scenario && lab.play) setReceived(encodeRun({ scenario, breakpoints: [] }))
-  if (needed > useSession.getState().speed)
-    setSpeed(PLAYBACK_SPEEDS.find((speed) => speed >= needed) ?? Math.max(...PLAYBACK_SPEEDS))
-}
-
-const withCurrentSettings = (lab: AnyLab, set: ParamValues): ParamValues => ({
-  ...defaults(lab.params as Params),
-  ...useSession.getState().frame?.params,
-  ...set,
-})
 
 const settingsOf = (set: Readonly<Record<string, ParamValue | undefined>>): ParamValues =>
   Object.fromEntries(Object.entries(set).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])))

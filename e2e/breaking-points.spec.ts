@@ -1,0 +1,83 @@
+import { expect, type Page } from '@playwright/test'
+import { findBreakingPoints, importConfig } from '../src/api/index.ts'
+import { test } from './fixtures.ts'
+import { button, collectErrors, findViolations, openAt, openTab, otherRun } from './page.ts'
+
+const PROBE = 'livenessProbe:\n  periodSeconds: 10\n  failureThreshold: 3\n'
+const NGINX = 'limit_req_zone $host zone=api:1m rate=90r/s;\nlimit_req zone=api burst=200 nodelay;'
+
+const finished = (page: Page) => page.locator('.breaking-points[aria-busy="false"]')
+const limit = (page: Page, question: string) => finished(page).getByRole('listitem').filter({ hasText: question })
+
+async function importText(page: Page, lab: string, text: string): Promise<void> {
+  await openAt(page, `/${lab}/play`, 1000)
+  await button(page, 'Tools').click()
+  await page.getByRole('menuitem', { name: /^Import (Kubernetes probes|a rate limit)$/ }).click()
+  await page.getByLabel('Text to import').fill(text)
+  await button(page, /^Start a run with the/).click()
+}
+
+for (const [lab, text] of Object.entries({ 'health-checks': PROBE, 'rate-limiting': NGINX }))
+  test(`an import in ${lab} opens on the breaking points that the API finds`, async ({ page }) => {
+    const { settings } = await importConfig({ lab, preset: 'play' }, text)
+    const { breakingPoints } = await findBreakingPoints({ lab }, { imported: settings })
+    await importText(page, lab, text)
+    await expect(finished(page).getByRole('heading')).toHaveText(breakingPoints.map(({ question }) => question))
+    for (const point of breakingPoints) {
+      const sentences = await limit(page, point.question).getByRole('paragraph').allInnerTexts()
+      expect(sentences.map((sentence) => sentence.trim()).join(' ')).toBe(point.text)
+    }
+    await expect(page.locator('.play-hint')).toContainText('Assumed: ')
+  })
+
+test('Show it break compares the breaking run with one that holds, and Undo returns after a reload', async ({
+  page,
+}) => {
+  const errors = collectErrors(page)
+  await importText(page, 'health-checks', PROBE)
+  const start = limit(page, 'How slow may a start be?')
+  await expect(start).toContainText('A start of up to 20 s holds. From 30 s,')
+  expect(await findViolations(page)).toEqual([])
+  await start.getByRole('button', { name: 'Show it break' }).click()
+  await expect(otherRun(page)).toContainText('20 s')
+  await expect(page).toHaveURL(/startTime=30000.*versus=startTime=20000/)
+  await button(page, 'Back to the breaking points').click()
+  await expect(otherRun(page)).toHaveCount(0)
+  await start.getByRole('button', { name: 'Show it break' }).click()
+  await expect(page).toHaveURL(/startTime=30000/)
+  await page.reload()
+  await button(page, /^Undo/).click()
+  await expect(page.locator('.play-hint')).toContainText('The imported settings are running.')
+  await expect(page).not.toHaveURL(/startTime=30000/)
+  expect(errors).toEqual([])
+})
+
+test('the breaking points follow a setting, beside their earlier values', async ({ page }) => {
+  await openAt(page, '/health-checks/play?readyReads=none&livePeriod=10000&liveFall=3', 1000)
+  await openTab(page, 'Breaking points')
+  const start = limit(page, 'How slow may a start be?')
+  await expect(start).toContainText('up to 20 s holds')
+  await page.getByRole('slider', { name: 'Liveness failure threshold' }).press('ArrowRight')
+  await expect(start).toContainText('up to 30 s holds')
+  await expect(start).toContainText('Before the change: Holds up to 20 s. Breaks from 30 s.')
+})
+
+test('a link carries the breaking points and what was assumed, until the real value is entered', async ({ page }) => {
+  await importText(page, 'health-checks', PROBE)
+  await expect(page).toHaveURL(/breakingPoints=true.*assumed=/)
+  const recipient = await page.context().newPage()
+  await recipient.goto(page.url())
+  await expect(limit(recipient, 'How slow may a start be?')).toBeVisible()
+  const note = recipient.locator('.play-hint')
+  await expect(note).toContainText('request rate')
+  await note.getByRole('button', { name: 'Enter yours' }).click()
+  await expect(recipient.locator('[data-param="arrivalRate"] :focus')).toHaveCount(1)
+  await recipient.getByRole('slider', { name: 'Request rate' }).press('ArrowRight')
+  await expect(note).not.toContainText('request rate')
+})
+
+test('a lab that declares no breaking points has no such tab, even if a link asks for it', async ({ page }) => {
+  await openAt(page, '/hysteresis/play?breakingPoints=true', 1000)
+  await expect(page.getByRole('tab', { name: 'Charts' })).toHaveAttribute('aria-selected', 'true')
+  await expect(page.getByRole('tab', { name: 'Breaking points' })).toHaveCount(0)
+})

@@ -1,0 +1,41 @@
+import { type BreakingPointResult, findFailingValue, isLessWorse } from '../../../../scenario/breaking-points/result.ts'
+import type { BreakingPointText } from '../../../../scenario/breaking-points/text.ts'
+
+/** The scale runs from 0 to this multiple of its larger value. */
+const REACH = 1.5
+
+/** A result as a bar: green where every trial held, red where every trial broke, and amber between. */
+export function LimitScale({
+  result,
+  text,
+}: {
+  readonly result: BreakingPointResult
+  readonly text: BreakingPointText
+}) {
+  const failing = findFailingValue(result)
+  const held = { value: result.holds?.value, tone: 'fine', label: text.holdsLabel }
+  const broken = { value: failing?.value, tone: result.breaks ? 'failed' : 'caution', label: text.breaksLabel }
+  const [low, high] = isLessWorse(result) ? [broken, held] : [held, broken]
+  const from = low.value ?? 0
+  const to = high.value ?? from
+  const spans = [
+    { tone: low.tone, size: low.value === undefined ? 0 : from || 1 },
+    { tone: 'caution', size: low.value === undefined ? 0 : to - from },
+    { tone: high.tone, size: high.value === undefined ? 0 : to * (REACH - 1) || 1 },
+  ]
+  const total = spans.reduce((sum, { size }) => sum + size, 0)
+  // The verdict gives the same values in words.
+  return (
+    <div className="limit-scale" aria-hidden>
+      <div>
+        {spans.map(
+          ({ size, tone }, place) =>
+            // biome-ignore lint/suspicious/noArrayIndexKey: the three spans keep their places
+            size > 0 && <span key={place} data-tone={tone} style={{ flexGrow: size / total }} />,
+        )}
+      </div>
+      <span>{low.label}</span>
+      <span>{high.label}</span>
+    </div>
+  )
+}

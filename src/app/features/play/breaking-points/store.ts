@@ -1,0 +1,94 @@
+// Keeps the breaking points of the run's settings up to date, while they are shown.
+import { create } from 'zustand'
+import type { Millis } from '../../../../base/units.ts'
+import type { BreakingPointResult } from '../../../../scenario/breaking-points/result.ts'
+import { keepIdleWorkersAlive } from '../../../../worker/client.ts'
+import type { JobProgress } from '../../../../worker/protocol.ts'
+import { selectShownLimit } from '../../../state/page/shown-limit.ts'
+import { runBackgroundJob } from '../../../state/run/simulation-connection.ts'
+import { useDrag } from '../../../state/session/dragged.ts'
+import { useSession } from '../../../state/session/session.ts'
+
+interface SearchState {
+  readonly lab?: string
+  /** Identifies the settings and actions that the results are about. */
+  readonly subject?: string
+  readonly status: 'searching' | 'done' | 'cancelled' | 'failed'
+  /** The results so far. */
+  readonly results: readonly BreakingPointResult[]
+  /** The results of the last finished search in this lab, for other settings. */
+  readonly earlier: readonly BreakingPointResult[]
+  readonly progress?: Pick<JobProgress, 'done' | 'total'>
+  readonly failure?: string
+}
+
+export const useBreakingPoints = create<SearchState>()(() => ({ status: 'searching', results: [], earlier: [] }))
+
+/** A setting must rest this long before the next search, so that a few presses of an arrow key cause only one. */
+const REST: Millis = 250
+
+let controller = new AbortController()
+
+/** Returns the user's run, which a shown trial stands in for. */
+export function getOwnRun() {
+  const session = useSession.getState()
+  const { frame } = session
+  return selectShownLimit(session)?.own ?? (frame && { scenario: frame.scenario, time: frame.position.time })
+}
+
+/** The run's settings and its actions so far. Undefined while a trial is shown, whose results are those of the user's run. */
+function describeSubject(): string | undefined {
+  const session = useSession.getState()
+  const { frame } = session
+  if (!frame || selectShownLimit(session)) return undefined
+  const { acts, lab, params } = frame.scenario
+  return JSON.stringify([lab, params, acts.filter(({ at }) => at <= frame.position.time)])
+}
+
+async function search(delay: Millis, signal: AbortSignal): Promise<void> {
+  await new Promise((resolve) => setTimeout(resolve, delay))
+  const run = getOwnRun()
+  if (signal.aborted || !run) return
+  const collect = ({ result, ...progress }: JobProgress): void => {
+    if (result.kind === 'breaking-points' && !signal.aborted)
+      useBreakingPoints.setState({ results: result.results, progress })
+  }
+  await runBackgroundJob({ kind: 'breaking-points', lab: run.scenario.lab, ...run }, collect, signal)
+  if (!signal.aborted) useBreakingPoints.setState({ status: 'done' })
+}
+
+/** Searches the breaking points of the user's run, in place of any search that is under way. */
+export function startSearch(): void {
+  const before = useBreakingPoints.getState()
+  const lab = useSession.getState().lab?.id ?? ''
+  const earlier = before.lab !== lab ? [] : before.status === 'done' ? before.results : before.earlier
+  const subject = describeSubject() ?? before.subject ?? ''
+  useBreakingPoints.setState({ lab, subject, status: 'searching', results: [], earlier }, true)
+  controller.abort()
+  controller = new AbortController()
+  const { signal } = controller
+  search(earlier.length > 0 ? REST : 0, signal).catch((error: unknown) => {
+    const failure = error instanceof Error ? error.message : String(error)
+    if (!signal.aborted) useBreakingPoints.setState({ status: 'failed', failure })
+  })
+}
+
+/** Stops the search. The results so far stay. */
+export function cancelSearch(): void {
+  controller.abort()
+  if (useBreakingPoints.getState().status === 'searching') useBreakingPoints.setState({ status: 'cancelled' })
+}
+
+/** Searches whenever the settings or actions have changed and no slider is held, until the returned function is called. */
+export function followSettings(): () => void {
+  const update = (): void => {
+    const subject = useDrag.getState().isHeld ? undefined : describeSubject()
+    if (subject !== undefined && subject !== useBreakingPoints.getState().subject) startSearch()
+  }
+  if (useBreakingPoints.getState().status === 'done') update()
+  else startSearch()
+  const stops = [useSession.subscribe(update), useDrag.subscribe(update), keepIdleWorkersAlive(), cancelSearch]
+  return () => {
+    for (const stop of stops) stop()
+  }
+}

@@ -1,0 +1,54 @@
+// What stands in the place of the hint after an import, and while the trial of a breaking point is shown.
+import './received.css'
+import type { ReactNode } from 'react'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { describeAssumed } from '../../../../scenario/breaking-points/text.ts'
+import { pick } from '../../../../scenario/setting-changes.ts'
+import { focusSetting } from '../../../state/lesson/setting-focus.ts'
+import { listAssumed, type Received } from '../../../state/page/received.ts'
+import type { ShownLimit } from '../../../state/page/shown-limit.ts'
+import { leaveLimit } from '../../../state/run/show-limit.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { showHint } from './ReceivedRun.tsx'
+
+function Note({ children, text, title }: Readonly<Record<'title' | 'text', string> & { children: ReactNode }>) {
+  return (
+    <div className="scenario-summary hint-box received-run">
+      <div className="play-hint">
+        <p className="received-message">{title}</p>
+        <p id="play-hint-text" className="received-summary">
+          {text}
+        </p>
+        <div className="received-buttons">{children}</div>
+      </div>
+    </div>
+  )
+}
+
+/** Says that imported settings are running, and which values had to be assumed. */
+export function ImportedRun({ lab, scenario }: Received & { readonly lab: AnyLab }) {
+  const keys = useSession((session) => listAssumed(session).join()).split(',')
+  const assumed = pick(scenario.params, (key) => keys.includes(key))
+  const [first] = keys
+  return (
+    <Note title="The imported settings are running." text={describeAssumed(lab, assumed)}>
+      {first && (
+        <button type="button" className="button" onClick={() => focusSetting(lab, first)}>
+          Enter yours
+        </button>
+      )}
+      <button type="button" className="button plain" onClick={showHint}>
+        Show hint
+      </button>
+    </Note>
+  )
+}
+
+/** Says which breaking point the run shows. */
+export const ShownTrial = ({ question, verdict }: ShownLimit) => (
+  <Note title={question} text={verdict}>
+    <button type="button" className="button" onClick={leaveLimit}>
+      Back to the breaking points
+    </button>
+  </Note>
+)
