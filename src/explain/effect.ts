@@ -69,6 +69,9 @@ export const readFigures = (lab: AnyLab, world: unknown, params: ParamValues, no
 /** Whether callers suffer what a figure counts. A count of successes also falls with the load, which harms nobody. */
 export const isHarm = ({ isBenefit, isInternal }: Figure): boolean => !isBenefit && !isInternal
 
+/** Whether a figure adds up over time, so that a part of the run has a value of its own. */
+export const isCumulative = ({ isLevel, isPeak, isStatistic }: Figure): boolean => !isLevel && !isPeak && !isStatistic
+
 /** Lists the figures whose totals What happened tells. */
 export const listToldFigures = (lab: AnyLab): readonly Figure[] =>
   listFigures(lab).flatMap(([, figure]) => (isHarm(figure) || figure.isSymptom ? (figure.failures ?? figure) : []))

@@ -3,7 +3,7 @@ import type { ParamValues } from '../contract/param.ts'
 import type { Numbers } from '../contract/run-state.ts'
 import { findSelector } from '../contract/timeline.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
-import { listFigures, readFigures } from './effect.ts'
+import { isCumulative, listFigures, readFigures } from './effect.ts'
 
 /**
  * Observes a replay, and returns a function that reads its figures as the user saw them add up. Strategies that run side
@@ -14,7 +14,7 @@ export function followTotals(lab: AnyLab, copy: AnySimulation): () => Numbers {
   const selector = findSelector(lab)
   const readWith = (params: ParamValues): Numbers => readFigures(lab, copy.world, params, copy.now)
   if (selector === undefined) return () => readWith(copy.params)
-  const counts = listFigures(lab).filter(([, each]) => !(each.isPeak ?? each.isLevel ?? each.isStatistic))
+  const counts = listFigures(lab).filter(([, each]) => isCumulative(each))
   const carried = new Map<string, number>()
   let shown = copy.params[selector] ?? ''
   copy.observer = {

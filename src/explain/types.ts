@@ -80,7 +80,7 @@ export interface Chapter {
   /** `Still in force: “Backend down”.` or, without an action, a sentence that names the unusual settings. */
   readonly note?: string | undefined
   readonly beats: readonly Beat[]
-  /** In an abridged story, the events and the harm that have no beat of their own: `Again: The breaker opened.` */
+  /** In an abridged story, the events and the harm that have no beat of their own: `Repeated meanwhile: The breaker opened.` */
   readonly folded?: string | undefined
   /** Set if beats were folded: all that it had, each with the index of the one in `beats` that tells it now. */
   readonly unabridged?: readonly (Beat & { readonly line: number })[]

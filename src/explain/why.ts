@@ -21,6 +21,7 @@ import { findDecisiveArrow } from './design-arrow.ts'
 import { tellHarmReason } from './harm-reason.ts'
 import { type Finding, investigate, type Question } from './investigation.ts'
 import { MIN_CALM } from './moment-log.ts'
+import { countFromIncident, countOnlyFailures } from './quoted-amounts.ts'
 import { findRoutine, type RecordedRun, toActionSource } from './recorded-run.ts'
 import { type ToldMove, tellMove } from './step.ts'
 import type { WhyExplanation } from './types.ts'
@@ -59,17 +60,6 @@ function markPending({ run: { simulation } }: RecordedRun, harm: Harm): Harm {
   const { failures, pendingText } = harm.figure
   const isPending = pendingText && failures?.read(simulation.world, simulation.params, simulation.now) === 0
   return isPending ? { ...harm, figure: { ...harm.figure, shortfallText: pendingText } } : harm
-}
-
-/**
- * Once the run is calm, the requests that still wait are only in flight. So the answer counts failures, as the chapters
- * do: `8 requests failed` instead of `10 requests failed or were still waiting`.
- */
-function countOnlyFailures(causes: Causes): Causes {
-  const narrow = <Each extends Harm>(each: Each): Each => ({ ...each, ...each.inFailures })
-  const narrowed = { ...causes, harm: causes.harm && narrow(causes.harm) }
-  if (narrowed.kind === 'second') return { ...narrowed, added: narrow(narrowed.added) }
-  return narrowed.kind === 'fix' ? { ...narrowed, differences: narrowed.differences.map(narrow) } : narrowed
 }
 
 /** Qualifies a fix that gained nothing, because it came only after the harm had stopped. */
@@ -220,7 +210,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const outline: Partial<IncidentOutline> = question.caption ? outlineIncident(recorded, run.simulation.now) : {}
   const setting = yield* findFurtherSetting(recorded, causes, outline)
   const move = tellEvent(lab, finding, question.step)
-  const counted = question.caption && isCalm(question.caption) ? countOnlyFailures(causes) : causes
+  const isRunCalm = question.caption && isCalm(question.caption)
+  const counted = yield* countFromIncident(recorded, isRunCalm ? countOnlyFailures(causes) : causes)
   const told = tellTestedActions(recorded, { ...finding, causes: counted }, outline.harm, query)
   const reasons = yield* tellReasons(recorded, finding, question, move)
   const isPast = question.caption && reasons.rule && areLongOver(recorded, finding)

@@ -78,12 +78,24 @@ describe('a repeated event', () => {
 
   test('is named by the outcome, and in its chapter', () => {
     const { chapters } = tell([first, second])
-    expect(listTexts(chapters[1]!)).toEqual([action.text, 'It crashed.', 'All is calm. Again: Node n2 waited 3.5 s.'])
-    expect(chapters.map(({ folded }) => folded)).toEqual([undefined, 'Again: Node n2 waited 3.5 s.'])
+    expect(listTexts(chapters[1]!)).toEqual([
+      action.text,
+      'It crashed.',
+      'All is calm. Repeated meanwhile: Node n2 waited 3.5 s.',
+    ])
+    expect(chapters.map(({ folded }) => folded)).toEqual([undefined, 'Repeated meanwhile: Node n2 waited 3.5 s.'])
   })
 
   test('keeps its beat in the main chapter', () =>
     expect(tell([first, second], { mainChapter: 1 }).beats).toHaveLength(7))
+
+  test('can have another subject', () =>
+    expect(
+      tell([
+        [action, response('B won.'), calm],
+        [action, response('C won.'), calm],
+      ]).chapters[1]!.beats,
+    ).toHaveLength(2))
 
   test('keeps its beat if it has another reason', () =>
     expect(tell([first, [action, { ...first[1]!, text: 'It waited for a lock.' }, calm]]).beats).toHaveLength(6))
@@ -112,3 +124,8 @@ describe('an outcome before the story’s end', () => {
     expect([chapter.beats.length, chapter.folded]).toEqual([length, folded])
   })
 })
+
+test('a recovery after a harmful event keeps its beat, although the chapter before ended calmly too', () =>
+  expect(
+    tell([[action, calm], [action, harm('It failed.'), calm], END], { harmTimes: [101] }).chapters[1]!.beats,
+  ).toHaveLength(3))

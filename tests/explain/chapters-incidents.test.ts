@@ -229,7 +229,7 @@ test.each([
   ['nothing, without an action', '', undefined],
 ])('harm at 3 s is counted under %s', (_, acts, control) => {
   const recorded = record({ acts, tones: '2000:failed', totals: { 3000: [5, 0] } })
-  expect(outlineIncident(recorded, 9000).culprit?.episode.control).toBe(control)
+  expect(outlineIncident(recorded, 9000).mainEpisode?.episode.control).toBe(control)
 })
 
 const rate = (text: string): string => text.replaceAll(':', ':arrivalRate=')

@@ -19,8 +19,8 @@ import {
   selectEvents,
   selectInForce,
 } from '../../src/explain/account/chapters.ts'
-import { findCulprit } from '../../src/explain/account/culprit.ts'
 import type { Rise } from '../../src/explain/account/harm.ts'
+import { findMainEpisode } from '../../src/explain/account/main-episode.ts'
 import { selectSavings } from '../../src/explain/account/savings.ts'
 import type { Trouble } from '../../src/explain/account/troubles.ts'
 import { fitsBeat, tellAction } from '../../src/explain/beats/action-beat.ts'
@@ -110,7 +110,7 @@ describe('the main chapter', () => {
     length: 0,
   })
   const findControl = (onset: number, ...rises: readonly Rise[]) =>
-    findCulprit(episodes, { rises, troubles: [troubleFrom(onset)] })?.episode.control
+    findMainEpisode(episodes, { rises, troubles: [troubleFrom(onset)] })?.episode.control
 
   test('is that of the fault under which more harm was counted', () => {
     expect(findControl(6000, rise(7000, 9), rise(21_000, 2))).toBe('kill')

@@ -91,6 +91,11 @@ test.each<[string, string, Partial<Record<'caption' | 'story' | 'why', RegExp>>,
     },
   ],
   [
+    'Why leaves out the harm from before the incident, as its chapter does',
+    'oscillation/play?acts=42751:more&at=49000',
+    { story: /85 requests have been rejected since this action/, why: /as a result 85 requests were rejected/ },
+  ],
+  [
     'work that outlasts the timeout is not called overload',
     'cascading-timeouts/play?acts=4000:arrivalRate=7;8000:callTimeout=400&at=20000',
     { story: /request failed\. The work at C takes longer than the timeout/ },

@@ -29,7 +29,7 @@ describe('Why', () => {
       { at: 3300, do: 'kill' },
       { at: 5600, do: 'resume' },
     ]
-    expect(askWhy(openPlay(pushOrPull, acts, 12_100, {}, 5285)).account![1]).toMatch(/2\.3 s instead of 1\.6 s/)
+    expect(askWhy(openPlay(pushOrPull, acts, 12_100, {}, 5285)).account![1]).toMatch(/for 2 s instead of 1\.3 s/)
   })
 
   test('gives the amount of harm also if a second action brought about the caption’s event', () => {

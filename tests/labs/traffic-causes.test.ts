@@ -225,7 +225,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'oscillation',
     'play?seed=2611&acts=37500:more;60500:usual&at=98000',
-    { why: /1,200.*196 requests were rejected instead of 74/ },
+    { why: /1,200.*171 requests were rejected instead of 48/ },
   ],
   [
     'hysteresis',

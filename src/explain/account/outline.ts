@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { RecordedRun } from '../recorded-run.ts'
-import { type Culprit, findCulprit } from './culprit.ts'
 import { type HarmCourse, traceHarm } from './harm.ts'
+import { findMainEpisode, type MainEpisode } from './main-episode.ts'
 import { findIncidentSpan, type IncidentSpan } from './span.ts'
 
 /** The part of an incident's account that needs no replay, and that a frame can therefore use. */
@@ -9,12 +9,12 @@ export interface IncidentOutline {
   /** Its period and its actions. Undefined if nothing has happened. */
   readonly span: IncidentSpan | undefined
   readonly harm: HarmCourse | undefined
-  readonly culprit: Culprit | undefined
+  readonly mainEpisode: MainEpisode | undefined
 }
 
 /** Reads the incident that was the latest at `at` from the run's log, as far as `now`. */
 export function outlineIncident(recorded: RecordedRun, now: Millis, at?: Millis): IncidentOutline {
   const span = findIncidentSpan(recorded, now, at)
   const harm = span && traceHarm(recorded, span)
-  return { span, harm, culprit: harm && findCulprit(span.episodes, harm) }
+  return { span, harm, mainEpisode: harm && findMainEpisode(span.episodes, harm) }
 }

@@ -15,14 +15,15 @@ interface Foldable {
   readonly isUnchanged: boolean
 }
 
+const isCalm = ({ tone }: Beat): boolean => tone === 'fine' || tone === 'idle'
 const isEvent = ({ role }: Beat): boolean => role === 'harm' || role === 'response'
 
-/** “Node n5 waited 2 s” repeats “Node n7 waited 1.5 s”, but an event with another reason is a new one. */
-const withoutNumbers = (text: string): string => text.replaceAll(/\S*\d\S*/g, '')
+/** “Node n5 waited 2 s” repeats “Node n7 waited 1.5 s”, and “B won” repeats “C won”. Another reason makes a new event. */
+const toPattern = (text: string): string => text.replaceAll(/\S*\d\S*|\b[A-Z]\b/g, '')
 
 function endAlike(earlier: Chapter | undefined, later: Chapter): boolean {
   const [before, after] = [earlier?.beats.at(-1), later.beats.at(-1)]
-  return !!before && before.tone === after?.tone && withoutNumbers(before.title) === withoutNumbers(after.title)
+  return !!before && before.tone === after?.tone && toPattern(before.title) === toPattern(after.title)
 }
 
 /**
@@ -48,7 +49,8 @@ function abridgeChapter(chapter: Chapter, { isHarmless, isLast, isUnchanged, rep
   const [action, ...events] = chapter.beats.filter((beat) => !repeats.includes(beat))
   const outcome = events.pop()
   if (!action || !outcome) return chapter
-  const again = repeats.length > 0 ? `Again: ${[...new Set(repeats.map(({ title }) => title))].join(' ')}` : undefined
+  const again =
+    repeats.length > 0 ? `Repeated meanwhile: ${[...new Set(repeats.map(({ title }) => title))].join(' ')}` : undefined
   function fold(beats: readonly Beat[], untold?: string | false): Chapter {
     const findLine = (beat: Beat): number => (beats.includes(beat) ? beats.indexOf(beat) : beats.length - 1)
     const folded = [untold, again].filter(Boolean).join(' ').replaceAll('**', '') || undefined
@@ -58,8 +60,10 @@ function abridgeChapter(chapter: Chapter, { isHarmless, isLast, isUnchanged, rep
     const line = joinWithOutcome(action, outcome, chapter.note, isHarmless)
     return fold([line], !isHarmless && !line.text.endsWith(outcome.text) && outcome.text)
   }
-  if (!isLast && isHarmless && events.at(-1)?.role === 'response') return fold([action, ...events])
-  if (!isLast && isUnchanged) return fold([action, ...events], outcome.text)
+  // A harmful event would otherwise be the last word of a chapter that ended well.
+  const canEndOnEvent = !isLast && (events.at(-1)?.role === 'response' || !isCalm(outcome))
+  if (canEndOnEvent && isHarmless) return fold([action, ...events])
+  if (canEndOnEvent && isUnchanged) return fold([action, ...events], outcome.text)
   return again ? fold([action, ...events, { ...outcome, text: appendFitting(outcome.text, again) }]) : chapter
 }
 
@@ -72,11 +76,11 @@ export function abridge(incident: Incident, harmTimes: readonly Millis[]): Incid
   const chapters = incident.chapters.map((chapter, index, all) => {
     const events = chapter.beats.filter(isEvent)
     const isMain = index === incident.mainChapter
-    const repeats = isMain ? [] : events.filter((beat) => told.has(withoutNumbers(beat.text)))
-    for (const beat of events) told.add(withoutNumbers(beat.text))
+    const repeats = isMain ? [] : events.filter((beat) => told.has(toPattern(beat.text)))
+    for (const beat of events) told.add(toPattern(beat.text))
     const next = all[index + 1]
     const hasHarm = harmTimes.some((time) => chapter.start <= time && time <= (next?.start ?? Infinity))
-    const isHarmless = !hasHarm && chapter.beats.slice(-1).every(({ tone }) => tone === 'fine' || tone === 'idle')
+    const isHarmless = !hasHarm && chapter.beats.slice(-1).every(isCalm)
     const isUnchanged = !isMain && endAlike(all[index - 1], chapter)
     return abridgeChapter(chapter, { repeats, isLast: !next, isHarmless, isUnchanged })
   })

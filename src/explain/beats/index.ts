@@ -91,15 +91,15 @@ function tellFromStart(recorded: RecordedRun, account: IncidentAccount, inForceA
 function* chooseMainChapter(
   recorded: RecordedRun,
   actions: readonly Action[],
-  { culprit, harm }: IncidentOutline,
+  { mainEpisode, harm }: IncidentOutline,
   end: Position,
 ): Generator<number, Pick<Incident, 'isMostHarmful' | 'mainChapter'>> {
   const episodes = [...new Set(actions.flatMap(({ episode, kind }) => (kind === 'repair' ? [] : episode)))]
   const figures = harm?.risen.map(({ figure }) => figure) ?? []
   const savings = figures.length > 0 ? yield* measureSavings(recorded, episodes, figures, end) : undefined
   const tested = savings && findMostHarmful(episodes, savings)
-  const key = tested ?? culprit?.episode.key
-  const worst = key === culprit?.episode.key ? culprit?.worst : harm?.worst
+  const key = tested ?? mainEpisode?.episode.key
+  const worst = key === mainEpisode?.episode.key ? mainEpisode?.worst : harm?.worst
   const time = worst?.position.time ?? harm?.troubles[0]?.start.time ?? 0
   return { mainChapter: findMainChapter(actions, key, time), isMostHarmful: tested !== undefined }
 }

@@ -43,15 +43,15 @@ function describeConfounder(log: ExperimentLog, seen: readonly Observation[]): s
 function listDifferences(
   log: ExperimentLog,
   seen: readonly Observation[],
-  culprit: string | undefined,
+  mainControl: string | undefined,
 ): readonly string[] {
   const { controls, experiment, lab } = log
   const measured = experiment.steps.flatMap<ParamValues>(({ isCleanup }, index) =>
     isCleanup ? [] : [seen[index]!.params],
   )
   const isAskedFor = (name: string): boolean => experiment.steps.some((_, index) => belongsTo(log, seen, index, name))
-  const pressed = culprit && !isAskedFor(culprit) && lab.acts[culprit]
-  const names = Object.keys(lab.params).toSorted((a, b) => Number(b === culprit) - Number(a === culprit))
+  const pressed = mainControl && !isAskedFor(mainControl) && lab.acts[mainControl]
+  const names = Object.keys(lab.params).toSorted((a, b) => Number(b === mainControl) - Number(a === mainControl))
   const settings = names.flatMap((name) => {
     const param = getParam(lab, name)
     const values = new Set(measured.map((params) => params[name]!))
@@ -73,11 +73,11 @@ function withDifferences(answer: string, differences: readonly string[]): string
 export function drawConclusion(
   log: ExperimentLog,
   seen: readonly Observation[],
-  { culprit }: IncidentOutline,
+  { mainEpisode }: IncidentOutline,
 ): Conclusion {
   const confounder = describeConfounder(log, seen)
   if (confounder) return { conclusion: confounder, isMissed: true }
-  const differences = listDifferences(log, seen, culprit?.episode.control)
+  const differences = listDifferences(log, seen, mainEpisode?.episode.control)
   const miss = log.experiment.explainMiss?.(...seen)
   if (miss) return { conclusion: withDifferences(miss, differences), isMissed: true }
   return { conclusion: withDifferences(log.experiment.conclude(...seen), differences) }

@@ -9,7 +9,7 @@ import {
 } from '../../contract/beats.ts'
 import type { Numbers } from '../../contract/run-state.ts'
 import type { LeaseFallback } from '../../engines/leasing-budget.ts'
-import { type BudgetCondition, perSecond } from './captions.ts'
+import { type BudgetCondition, formatRequestRate, perSecond } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type BudgetWorld, CELL_COUNT, cellArrivalRate } from './model/index.ts'
 import type { params } from './params.ts'
@@ -203,7 +203,7 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
           demandOf(run, cell) > limit && {
             title: 'A cell outgrew its quota.',
             text:
-              `Cell ${cell} gets ${perSecond(demandOf(run, cell))} requests per second, ` +
+              `Cell ${cell} gets ${formatRequestRate(demandOf(run, cell))}, ` +
               `but its quota of the database is ${perSecond(limit)}. It **rejects** the excess.`,
             object: `cell${cell}`,
           },

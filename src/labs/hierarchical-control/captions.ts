@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, type Millis, pluralize } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, type Millis, pluralize } from '../../base/units.ts'
 import { type Account, type Cause, createExplainers } from '../../contract/account.ts'
 import {
   type CaptionOf,
@@ -23,10 +23,13 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, BudgetWo
 
 export const perSecond = (rate: number): string => formatNumber(Math.round(rate))
 
+/** `1 request per second` */
+export const formatRequestRate = (rate: number): string => `${formatCount(Math.round(rate), 'requests')} per second`
+
 type Load = Numbers<'hotspot' | 'demand'> & { readonly isEven: boolean }
 
 const describeLoad = ({ hotspot, demand, isEven }: Load, verb = 'gets'): string =>
-  `${isEven ? 'Each cell' : `Hotspot cell ${hotspot}`} ${verb} **${perSecond(demand)} requests/s**.`
+  `${isEven ? 'Each cell' : `Hotspot cell ${hotspot}`} ${verb} **${formatCount(Math.round(demand), 'requests')}/s**.`
 
 const staticQuota = defineCaption(
   'staticQuota',
@@ -182,7 +185,7 @@ const blameLoss = (reason: LossReason | undefined): Cause<typeof params> | undef
 
 /** Cells are numbered from 1 here, as in the parts. */
 const describeDemand = ({ params: values, world }: BudgetRunState, cell: number): string =>
-  `Cell ${cell} received ${perSecond(cellArrivalRate(cell - 1, world.hotspotCell, values))} requests per second`
+  `Cell ${cell} received ${formatRequestRate(cellArrivalRate(cell - 1, world.hotspotCell, values))}`
 
 function explainExpiry({ world }: BudgetRunState, cell: number, present: BudgetRunState): BudgetAccount {
   const { fallback, reportLoss, term } = world.latest[cell - 1]!
@@ -211,7 +214,7 @@ function blameDemand({ params: { budget: all, crowd, rate } }: BudgetRunState): 
       { setting: 'crowd', harmless: 1 },
       { setting: 'rate', harmless: Math.min(rate, all / CELL_COUNT / 2) },
     ],
-    text: `All cells together wanted ${perSecond(total)} requests per second, and the budget is ${perSecond(all)}.`,
+    text: `All cells together wanted ${formatRequestRate(total)}, and the budget is ${perSecond(all)}.`,
   }
 }
 
@@ -275,7 +278,7 @@ export const explanations = [
     return {
       rule:
         `Each cell reports every ${formatDuration(reportEvery)}, and the parent uses the reports ` +
-        `to divide its budget of ${perSecond(all)} requests per second into quotas.`,
+        `to divide its budget of ${formatRequestRate(all)} into quotas.`,
     }
   }),
   explainCaption(staticQuota, (_, { occurrence }) =>

@@ -5,8 +5,8 @@ import { prefer } from '../effect.ts'
 import type { Reading } from '../moment-log.ts'
 import { findFastest, type HarmCourse, type Rise } from './harm.ts'
 
-/** The action during which most of an incident's harm was counted. A story opens at its chapter, but does not blame it. */
-export interface Culprit {
+/** The episode during which most of an incident's harm was counted. That needs no replay, and so proves no cause. */
+export interface MainEpisode {
   readonly episode: Episode
   /** The reading at which the harm during this action rose fastest. */
   readonly worst: Reading
@@ -16,10 +16,10 @@ export interface Culprit {
  * Assigns each rise to the latest fault or change of load in force, or else to the latest that had begun. One that was
  * followed by another before the trouble began gets none, because the run had been healthy under it.
  */
-export function findCulprit(
+export function findMainEpisode(
   episodes: readonly Episode[],
   { rises, troubles }: Pick<HarmCourse, 'rises' | 'troubles'>,
-): Culprit | undefined {
+): MainEpisode | undefined {
   const causes = prefer(episodes, ({ group }) => group !== 'mechanism')
   function findOwner({ reading: { position } }: Rise): Episode | undefined {
     const onset = troubles.findLast(({ start }) => start.time <= position.time)?.start.time ?? 0

@@ -1,0 +1,44 @@
+// Makes the amounts that Why quotes count what the chapters below it count: the same thing, over the same period.
+
+import { findSelector } from '../contract/timeline.ts'
+import type { Figure } from '../contract/without.ts'
+import { findIncidentSpan } from './account/span.ts'
+import type { Causes, Harm } from './counterfactual/causes.ts'
+import { isCumulative } from './effect.ts'
+import type { RecordedRun } from './recorded-run.ts'
+import { copyAt } from './transition-search.ts'
+
+function mapAmounts(causes: Causes, change: (amount: Harm) => Harm): Causes {
+  const changed = { ...causes, harm: causes.harm && change(causes.harm) }
+  if (changed.kind === 'second') return { ...changed, added: change(changed.added) }
+  return changed.kind === 'fix' ? { ...changed, differences: changed.differences.map(change) } : changed
+}
+
+/**
+ * Once the run is calm, the requests that still wait are only in flight. So the answer counts failures:
+ * `8 requests failed` instead of `10 requests failed or were still waiting`.
+ */
+export const countOnlyFailures = (causes: Causes): Causes =>
+  mapAmounts(causes, (amount) => ({ ...amount, ...amount.inFailures }))
+
+/** Takes off what a run and its replay had both counted earlier: 181 instead of 106 becomes 85 instead of 10 after 96. */
+export function subtractEarlier(amount: Harm, read: (figure: Figure) => number): Harm {
+  const { figure, other, own } = amount
+  // A shortfall falls again when waiting requests succeed.
+  const earlier = isCumulative(figure) && !figure.isShortfall ? read(figure) : 0
+  return earlier <= Math.min(own, other) ? { ...amount, own: own - earlier, other: other - earlier } : amount
+}
+
+/** Counts from the start of the incident in which the first of the named actions came. */
+export function* countFromIncident(recorded: RecordedRun, causes: Causes): Generator<number, Causes> {
+  const { budget, history, lab, run } = recorded
+  const first = history.acts[Math.min(...causes.controls.flat(), ...('uses' in causes ? causes.uses : []))]
+  const start = first && findIncidentSpan(recorded, run.simulation.now, first.at)?.start
+  const act = history.acts.findIndex(({ at }) => at === start)
+  const event = history.events[act]
+  // The totals of strategies that run side by side cannot be read at one instant (`followTotals`).
+  const hasSwitched = history.acts.slice(0, act).some(({ set }) => set?.[findSelector(lab) ?? ''] !== undefined)
+  if (start === undefined || event === undefined || hasSwitched) return causes
+  const { params, world } = yield* copyAt(run, event - 1, budget)
+  return mapAmounts(causes, (amount) => subtractEarlier(amount, ({ read }) => read(world, params, start)))
+}
