@@ -19,6 +19,9 @@ export interface Evidence<P extends Params = Params> extends Situation<P> {
   readonly other: Numbers
 }
 
+/** A sentence of at most 12 words, and the keys of the figures or causes that show it. The table gets their rows. */
+export type ShownReason = readonly [text: string, figure: string, ...further: string[]]
+
 /** A further mechanism of a lab, which a comparison can take away. The walkthrough does if it `applies`. */
 export interface Removable<P extends Params = Params> {
   /** As it reads after "with" or "without": "the failure detector". */
@@ -34,7 +37,7 @@ export interface Removable<P extends Params = Params> {
 
 /** What a lab adds to its `without` to conclude an incident. A lab's `comparison.ts` exports it as `comparison`. */
 export interface LabComparison<P extends Params = Params> {
-  /** What the selected mechanism is for, in at most 11 words. It follows a gain or a reason. */
+  /** What the selected mechanism is for, in at most 11 words. It follows the verdict in a story's last beat. */
   purpose?(params: Values<P>): string
   readonly removables?: readonly Removable<P>[]
   /**
@@ -42,10 +45,12 @@ export interface LabComparison<P extends Params = Params> {
    * faults. The second run then keeps the mechanism until just before the first.
    */
   keepUntil?(situation: Situation<P>): string | false
-  /** What the built-in mechanism is for and why it did harm, if the figures record that. It leaves room for the amount. */
-  explainHarm?(evidence: Evidence<P>): string | false
+  /** Why the built-in mechanism did harm, if a figure records that. */
+  explainHarm?(evidence: Evidence<P>): ShownReason | false
   /** Like `explainHarm`, but for a price that dwarfs any gain, which is then told as harm. */
-  explainPrice?(evidence: Evidence<P>): string | false
-  /** Why the mechanism could not help, if the evidence shows that, in at most 14 words. It explains no loss above 3%. */
-  explainNoGain?(evidence: Evidence<P>): string | false
+  explainPrice?(evidence: Evidence<P>): ShownReason | false
+  /**
+   * Why the mechanism could not help. It sees no actions, so it cannot guess from them. It explains no loss above 3%.
+   */
+  explainNoGain?(evidence: Pick<Evidence<P>, 'own' | 'other' | 'params'>): ShownReason | false
 }

@@ -90,6 +90,8 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly noGainReason?: (params: Values<P>, world: World) => string
   /** What the latest fault still waits for in this run, as it reads after "one run". Empty once the fault has acted. */
   readonly awaits?: (world: World, now: Millis) => string
+  /** Whether a fault that has ended can still do harm while the condition is calm, as a client that is still paused can. */
+  readonly hasLatentFault?: (world: World, now: Millis) => boolean
   /** Why the mechanism is off although its own setting is on, as a sentence. Otherwise empty. */
   readonly offReason?: (params: Values<P>) => string
   /** Formats the settings that the figures' texts quote, each as `{name}`. */
@@ -98,8 +100,6 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly gains: Readonly<Record<string, Figure<P, World>>>
   /** What the lab's further mechanisms are for. Only a comparison that takes one of them away tells it. */
   readonly furtherGains?: Readonly<Record<string, Figure<P, World>>>
-  /** A gauge that shows what the gain means for one caller. It is only charted, below the gain. */
-  readonly gauge?: Pick<Figure<P, World>, 'label' | 'read' | 'unit'>
   /** What the mechanism can cost, most important first. */
   readonly prices: Readonly<Record<string, Figure<P, World>>>
   /** Further effects. The sentence tells them only of runs with different settings or actions. */
@@ -130,6 +130,8 @@ export interface RunOutcome {
   readonly terms?: Readonly<Record<string, string>>
   /** The values of the lab's figures and causes, by key. */
   readonly figures: Readonly<Record<string, number>>
+  /** The keys of the durations that are still running, such as that of a release under way. */
+  readonly unfinished?: readonly string[]
   /** For each drop or delay so far, whether its message was in flight. A run does not always send the other's messages. */
   readonly intercepted?: readonly boolean[]
 }
@@ -206,22 +208,6 @@ export function figuresOf<P extends Params, World>({
   )
 }
 
-/**
- * The figures that Without can chart, by their names in the samples. A price is a gain where it turns out lower, and
- * a restored setting can improve an effect that callers experience. One with a topic has another figure for it.
- */
-export function listChartedFigures({
-  effects = {},
-  furtherGains,
-  gains,
-  gauge,
-  prices,
-}: Without): Readonly<Record<string, NonNullable<Without['gauge']>>> {
-  const figures = Object.entries({ ...gains, ...prices, ...furtherGains, ...(gauge && { gauge }) })
-  figures.push(...Object.entries(effects).filter(([, { isInternal, topic }]) => !isInternal && !topic))
-  return Object.fromEntries(figures.map(([key, figure]) => [`without.${key}`, figure]))
-}
-
 /** Returns the smallest difference that matters between two values of a figure. */
 export function marginOf({ margin = 1, isNoisy }: Pick<Figure, 'margin' | 'isNoisy'>, a: number, b: number): number {
   return isNoisy ? Math.sqrt(margin * Math.max(margin, Math.abs(a), Math.abs(b))) : margin
@@ -245,8 +231,14 @@ export function readOutcome<P extends Params, World>(
 ): RunOutcome {
   const { awaits, gains, hint, isOff, name, noGainReason, offReason, set, terms } = without
   const figures: Record<string, number> = {}
-  for (const [key, { read }] of Object.entries({ ...figuresOf(without), ...without.furtherGains, ...without.causes }))
-    figures[key] = read(world, params, now)
+  const unfinished: string[] = []
+  for (const [key, figure] of Object.entries({ ...figuresOf(without), ...without.furtherGains, ...without.causes })) {
+    const value = figure.read(world, params, now)
+    figures[key] = value
+    // A duration that is still running would be a millisecond longer a millisecond later.
+    const isDuration = figure.unit && (figure.isStatistic || figure.isOfLatest)
+    if (isDuration && figure.read(world, params, now + 1) - value > 0.5) unfinished.push(key)
+  }
   const off = isOff?.(params, world) ?? Object.entries(set(params)).every(([key, value]) => params[key] === value)
   const isHarmed =
     caption?.tone === 'failed' || Object.entries(gains).some(([key, figure]) => isHarm(figure, figures[key]!))
@@ -260,6 +252,7 @@ export function readOutcome<P extends Params, World>(
     isOff: off,
     ...(terms && { terms: terms(params) }),
     figures,
+    ...(unfinished.length > 0 && { unfinished }),
     ...(interceptions && { intercepted: interceptions.map(({ message }) => message !== undefined) }),
   }
 }

@@ -1,40 +1,37 @@
-import { capitalize, type Millis } from '../base/units.ts'
+// Chooses the other run with which a story ends. `scenario/comparison.ts` words the verdict.
+import type { Millis } from '../base/units.ts'
 import type { LabComparison } from '../contract/comparison.ts'
 import { labOf } from '../contract/derive.ts'
 import { designOf } from '../contract/design/design-slot.ts'
-import { toCompared } from '../contract/display/comparison-table.ts'
-import {
-  findChartedGain,
-  summarizeWithout,
-  tellLoss,
-  type WithoutSummary,
-} from '../contract/display/comparison-text.ts'
-import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { PLAY, playSpeedOf } from '../contract/play.ts'
-import { figuresOf, listChartedFigures, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
+import { isHarm } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
-import { findReason, type Reason, readSituation } from '../scenario/comparison.ts'
 import {
-  focusOn,
-  listRemovable,
-  type ResolvedRun,
-  resolveOtherRun,
-  withFigures,
-  withPushedSettings,
-} from '../scenario/other-run.ts'
+  type ComparedPair,
+  findDifference,
+  findFigure,
+  type JudgedComparison,
+  judgeComparison,
+  readSituation,
+  type Verdict,
+} from '../scenario/comparison.ts'
+import { planPeriod, type SampledPeriod } from '../scenario/comparison-period.ts'
+import { listRemovable, resolveOtherRun, withFigures, withPushedSettings } from '../scenario/other-run.ts'
 import { paramsAt } from '../scenario/run.ts'
 import { type OtherRun, presetScenario, type Scenario } from '../scenario/scenario.ts'
 import { findStrategyChange, findStrategyEpisode } from '../scenario/strategy.ts'
+import { planTuning } from '../scenario/tune/plan.ts'
 import { appendFitting, fitsBeat } from './beats/action-beat.ts'
+import { SLICE, samplePeriod } from './comparison-samples.ts'
 
-/** Progress is reported after this many events. */
-export const SLICE = { events: 50_000 }
 /** This many other seeds must all agree on a gain that is small. Each costs two replays. */
 const OTHER_SEEDS = 2
 /** A gain that several seeds repeat counts from this part of the figure on, even if one seed could owe it to chance. */
 const SMALL_GAIN = 0.1
+/** A changed setting decided the outcome if its earlier value leaves less than this part of the harm. */
+const MAX_REMAINING_HARM = 0.5
 /** The mechanism's first intervention is found to within this part of the incident. */
 const SEARCH_STEP = 1 / 500
 /** For this much playback after an action, a missing gain may only mean that the action has had no time to act. */
@@ -44,275 +41,208 @@ const EARLY: Millis = 10_000
 export interface ComparedPeriod {
   readonly scenario: Scenario
   readonly from: Millis
+  /** Its end, or as far as it has been played. */
   readonly to: Millis
-  /** False if the run has not been played to the incident's end. */
-  readonly isOver: boolean
   /** Other values of the settings that decided the incident. */
   readonly setting?: ParamValues | undefined
 }
 
 /** What one incident and its other run show. */
-export interface Answer {
-  /**
-   * `gain`: the mechanism or the restored setting helped. `harm` and `noGain`: it did not, for a reason that the text
-   * gives. `open`: there is no gain, and no known reason.
-   */
-  readonly kind: 'gain' | 'harm' | 'noGain' | 'open'
+export interface Answer extends SampledPeriod {
+  /** Whether the mechanism or the restored setting helped, made things worse, or did neither. */
+  readonly kind: 'gain' | 'harm' | 'noGain'
   readonly other: OtherRun
   /** The other run's title. */
   readonly title: string
+  /** The verdict, and what the mechanism is for if there is room. */
   readonly text: string
-  /** The key of the figure to chart. */
-  readonly gain: string
-  /** The keys of the figures that the text can quote, which the table must have. */
-  readonly figures: readonly string[]
+  readonly verdict: Verdict
+  /** The instant of the incident at which the two runs differ most. */
+  readonly time: Millis
+  /** The actions after this time are no part of the incident. */
+  readonly playedTo: Millis
 }
 
-/** Two runs at the end of an incident, and the lab whose declaration weighs them. */
-interface Pair {
-  readonly lab: AnyLab
-  readonly second: ResolvedRun
-  readonly withIt: RunOutcome
-  readonly withoutIt: RunOutcome
-}
+/** Two runs, and their verdict. */
+type Candidate = ComparedPair & JudgedComparison
 
 /** Yields the completed share of each replay, and 1 at its end. */
 type Replays<Result> = Generator<number, Result>
 
-/** Whether the other run has the mechanism or setting, and the user's run does not. */
-const isRestored = ({ other }: ResolvedRun): boolean => other.kind === 'restored' || other.kind === 'settings'
+const judgeForBeat = (pair: ComparedPair, sampled: SampledPeriod): Candidate => ({
+  ...pair,
+  ...judgeComparison(pair, sampled, { fits: fitsBeat }),
+})
 
-/** Returns a run's outcome at `to`, with its totals from `since`. */
-function* replay(named: AnyLab, judged: AnyLab, scenario: Scenario, since: Millis, to: Millis): Replays<RunOutcome> {
-  const active = labOf(named, scenario.params)
-  const run = startRun(active, scenario)
-  function* readAt(time: Millis): Replays<RunOutcome> {
-    while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
-    if (run.now < time) throw new Error('One of the two runs stopped before the end of the incident.')
-    return readOutcome(judged.play!.without as Without, run, active.interceptions?.(run.world))
-  }
-  const start = since > 0 ? yield* readAt(since) : undefined
-  const outcome = yield* readAt(to)
+function* replay(catalogLab: AnyLab, pair: ComparedPair, { from, to }: ComparedPeriod): Replays<Candidate> {
+  const { resolved, scenario } = pair
+  const plan = planPeriod(resolved.lab, scenario, resolved, to, from)
+  const sampled = yield* samplePeriod(catalogLab, { runs: [scenario, resolved.scenario], plan })
+  if (sampled.period.to < Math.min(to, plan.earliestEnd ?? to))
+    throw new Error('One of the two runs stopped before the end of the incident.')
   yield 1
-  return toCompared(judged, outcome, start?.figures)
+  return judgeForBeat(pair, sampled)
 }
 
-/** Returns a time just before a figure first changes in the incident, or else the incident's end. */
+function* gainsOnOtherSeeds(catalogLab: AnyLab, pair: ComparedPair, period: ComparedPeriod): Replays<boolean> {
+  const { resolved, scenario } = pair
+  for (let step = 1; step <= OTHER_SEEDS; step += 1) {
+    const seed = scenario.seed > Number.MAX_SAFE_INTEGER - OTHER_SEEDS ? step : scenario.seed + step
+    const otherRun = { ...resolved, scenario: { ...resolved.scenario, seed } }
+    const { verdict } = yield* replay(
+      catalogLab,
+      { ...pair, scenario: { ...scenario, seed }, resolved: otherRun },
+      period,
+    )
+    if (!verdict.hasGain) return false
+  }
+  return true
+}
+
+/** Returns a time just before a figure first changes in the incident, or else that of its last action. */
 function* findFirstChange(lab: AnyLab, { from, scenario, to }: ComparedPeriod, key: string): Replays<Millis> {
-  const without = lab.play!.without as Without
-  const { read } = { ...figuresOf(without), ...without.causes }[key]!
+  const figure = findFigure(lab, key)
   const run = startRun(lab, scenario)
   const step = Math.max(1, Math.round((to - from) * SEARCH_STEP))
   let before: number | undefined
   for (let time = from; time < to + step; time += step) {
     while (run.advance({ time: Math.min(time, to), event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
-    const value = read(run.world, run.params, run.now)
+    const value = figure?.read(run.world, run.params, run.now)
     before ??= value
     if (value !== before) return time - step
   }
-  return to
+  return scenario.acts.at(-1)?.at ?? to
 }
 
-function summarize({ lab, second, withIt, withoutIt }: Pair, isOver: boolean): WithoutSummary {
-  const period = second.since > 0 ? 'Since the switch,' : isOver ? 'Overall,' : 'So far,'
-  const opening = isRestored(second) ? `${second.since > 0 ? `${period} replayed` : 'Replayed'}` : period
-  const tell = (other: RunOutcome, isBrief: boolean): WithoutSummary => {
-    const summary = summarizeWithout(lab, withIt, other, opening, isBrief)
-    // The long name of a setting can leave no room for a price, which the table still has.
-    return isBrief && isRestored(second) && !fitsBeat(summary.text) ? { ...summary, text: summary.lead } : summary
-  }
-  // A gain stands even if the latest fault has yet to harm the run without the mechanism.
-  const { awaits, ...reached } = withoutIt
-  const other = awaits && tell(reached, true).hasGain ? reached : withoutIt
-  const full = tell(other, false)
-  return fitsBeat(full.text) ? full : tell(other, true)
-}
-
-const hasGain = (pair: Pair): boolean => summarize(pair, true).hasGain
-
-/** A figure of the last few seconds says nothing about an incident that is over. */
-function omitMomentaryPrices(lab: AnyLab): AnyLab {
-  const prices = Object.entries((lab.play!.without as Without).prices)
-  return withFigures(lab, { prices: Object.fromEntries(prices.filter(([, { isMomentary }]) => !isMomentary)) })
-}
-
-/** Returns the other run that restores the setting that decided, unless the run has always had Play's value for it. */
-function restoreSetting(lab: AnyLab, { scenario, setting: set = {}, to }: ComparedPeriod): OtherRun | undefined {
+/**
+ * Returns the values that restore the setting that decided. One that has always had Play's value is left to the
+ * comparison of the mechanism, unless that is off.
+ */
+function restoreSetting(
+  lab: AnyLab,
+  { scenario, setting: set = {}, to }: ComparedPeriod,
+  isOff: boolean,
+): ParamValues | undefined {
   const usual = presetScenario(lab, PLAY).params
   const isChosen = (params: ParamValues): boolean =>
-    Object.keys(set).some((key) => params[key] !== usual[key] && params[key] !== set[key])
+    Object.keys(set).some((key) => (isOff || params[key] !== usual[key]) && params[key] !== set[key])
   const params = [0, ...scenario.acts.flatMap(({ at }) => (at <= to ? at : []))]
     .map((at) => paramsAt(lab, scenario, at))
     .findLast(isChosen)
-  return params && { kind: 'settings', overrides: withPushedSettings(lab, params, set) }
+  return params && withPushedSettings(lab, params, set)
 }
 
-/** Returns a pair in which the restored setting gains, if need be in harm that the mechanism is not meant to prevent. */
-function* weighSetting(named: AnyLab, replayed: Pair, period: ComparedPeriod): Replays<Pair | undefined> {
-  // The runs differ in the setting, even if both lack the mechanism.
-  const pair = { ...replayed, withIt: { ...replayed.withIt, isOff: false } }
-  if (hasGain(pair)) return pair
-  const without = pair.lab.play!.without as Without
-  const charted = listChartedFigures(without)
-  const effects = Object.entries(without.effects ?? {}).filter(([key]) => `without.${key}` in charted)
-  const wider = { ...pair, lab: withFigures(pair.lab, { gains: { ...without.gains, ...Object.fromEntries(effects) } }) }
-  return hasGain(wider) && (yield* gainsOnOtherSeeds(named, wider, period)) ? wider : undefined
+/** Whether the other run lacks most of a harm that callers came to in the user's. */
+function avoidsMostHarm({ lab, outcomes: [otherOutcome, ownOutcome], verdict }: Candidate): boolean {
+  const figure = findFigure(lab, verdict.charted)
+  const harm = Number(ownOutcome.figures[verdict.charted])
+  const remaining = Number(otherOutcome.figures[verdict.charted])
+  const isHarmed = figure !== undefined && (figure.isViolation || isHarm(figure, harm))
+  return verdict.hasGain && isHarmed && remaining < MAX_REMAINING_HARM * harm
 }
+
+type Compare = (other: OtherRun) => Replays<Candidate>
+
+/**
+ * Returns the run with other values of the setting that decided, if it gains. A gain that is not the mechanism's own must
+ * hold on other seeds too. If no setting was found, the settings that the user changed are tested.
+ */
+function* compareSetting(
+  catalogLab: AnyLab,
+  period: ComparedPeriod,
+  compare: Compare,
+  isOff: boolean,
+): Replays<Candidate | undefined> {
+  const lab = labOf(catalogLab, period.scenario.params)
+  const deciding = restoreSetting(lab, period, isOff)
+  const restored = deciding && (yield* compare({ kind: 'settings', overrides: deciding }))
+  if (restored?.verdict.hasGain) {
+    const isEffect = restored.verdict.charted in (lab.play?.without.effects ?? {})
+    if (!isEffect || (yield* gainsOnOtherSeeds(catalogLab, restored, period))) return restored
+  }
+  const earlier = planTuning(lab, period.scenario, period.to)?.tuning.overrides
+  const isOfStart = Object.entries(earlier ?? {}).every(([name, value]) => period.scenario.params[name] === value)
+  const unchanged = earlier && isOfStart ? yield* compare({ kind: 'settings', overrides: earlier }) : undefined
+  return unchanged && avoidsMostHarm(unchanged) ? unchanged : undefined
+}
+
+/** Returns the pair weighed by the first gain in which the mechanism is ahead, but by less than the margin for chance. */
+const findSmallGain = (candidate: Candidate): Candidate | undefined =>
+  Object.entries(candidate.resolved.lab.play?.without.gains ?? {})
+    .map(([key, { isNoisy: _, ...figure }]) => {
+      const margin = Math.max(figure.margin ?? 1, SMALL_GAIN * Number(candidate.outcomes[1].figures[key]))
+      const lab = withFigures(candidate.resolved.lab, { gains: { [key]: { ...figure, margin } } })
+      return judgeForBeat({ ...candidate, resolved: { ...candidate.resolved, lab } }, candidate)
+    })
+    .find(({ verdict }) => verdict.hasGain)
 
 /**
  * Chooses the other run: with the mechanism or setting that the user took away, without a change of strategy during the
  * incident, or else without the mechanism that the incident tested.
  */
-function* choosePair(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<Pair> {
+function* choosePair(catalogLab: AnyLab, declared: LabComparison, period: ComparedPeriod): Replays<Candidate> {
   const { from, scenario, to } = period
-  const main = labOf(named, scenario.params)
-  const situation = readSituation(named, scenario, from, to)
-  const { keepUntil, removables = [] } = designOf(scenario.params) === '' ? comparison : {}
+  const lab = labOf(catalogLab, scenario.params)
+  const situation = readSituation(catalogLab, scenario, from, to)
+  const { keepUntil, removables = [] } = designOf(scenario.params) === '' ? declared : {}
+  const compare: Compare = (other) => {
+    const resolved = resolveOtherRun(lab, scenario, other, to, removables)
+    return replay(catalogLab, { scenario, resolved, declared, isRemedy: other.kind === 'settings' }, period)
+  }
   const part = listRemovable(removables, situation.params).find(({ applies }) => applies(situation))
-  const judge = (lab: AnyLab): AnyLab => (period.isOver ? omitMomentaryPrices(lab) : lab)
-  const lab = judge(part ? focusOn(main, part) : main)
-  const switched = findStrategyChange(main, scenario, to)
-  const ownRun = yield* replay(named, lab, scenario, switched, to)
-  function* pairWith(other: OtherRun): Replays<Pair> {
-    const second = resolveOtherRun(main, scenario, other, to, removables)
-    // Only the run without a further mechanism is judged by that mechanism's gain.
-    const judged = other.kind === 'without' ? lab : judge(main)
-    const isKnown = second.since === switched && (other.kind === 'without' || !part)
-    const own = isKnown ? ownRun : yield* replay(named, judged, scenario, second.since, to)
-    const theirs = yield* replay(named, judged, second.scenario, second.since, to)
-    const [withIt, withoutIt] = isRestored(second) ? [theirs, own] : [own, theirs]
-    return { lab: judged, second, withIt: { ...withIt, name: second.name }, withoutIt }
-  }
-  const turnedOn = ownRun.isOff && (yield* pairWith({ kind: 'restored' }))
-  if (turnedOn && hasGain(turnedOn)) return turnedOn
-  const setting = restoreSetting(main, period)
-  const restored = setting && (yield* weighSetting(named, yield* pairWith(setting), period))
-  if (restored) return restored
-  if (turnedOn) return turnedOn
-  const firstAction = scenario.acts.find(({ at }) => from <= at && at <= to)?.at ?? 0
-  const episode = switched > firstAction && findStrategyEpisode(main, scenario, to)
-  const unswitched = episode && (yield* pairWith({ kind: 'action', episode }))
-  if (unswitched && hasGain(unswitched)) return unswitched
+  const firstAction = scenario.acts.find(({ at }) => from <= at)?.at ?? 0
   const interventions = keepUntil?.(situation)
-  const at = interventions ? yield* findFirstChange(main, period, interventions) : firstAction
-  return yield* pairWith({ kind: 'without', ...(part && { part: part.gain }), ...(at > 0 && { from: at }) })
+  const at = interventions ? yield* findFirstChange(lab, period, interventions) : firstAction
+  const removed = yield* compare({ kind: 'without', ...(part && { part: part.gain }), ...(at > 0 && { from: at }) })
+  const turnedOn = removed.verdict.kind === 'off' ? yield* compare({ kind: 'restored' }) : undefined
+  if (turnedOn && avoidsMostHarm(turnedOn)) return turnedOn
+  const remedy = yield* compareSetting(catalogLab, period, compare, turnedOn !== undefined)
+  if (remedy && (!turnedOn?.verdict.hasGain || avoidsMostHarm(remedy))) return remedy
+  if (turnedOn) return turnedOn
+  const episode = findStrategyChange(lab, scenario, to) > firstAction && findStrategyEpisode(lab, scenario, to)
+  const unswitched = episode ? yield* compare({ kind: 'action', episode }) : undefined
+  return unswitched?.verdict.hasGain ? unswitched : removed
 }
 
-/** Returns the pair weighed by the first gain in which the mechanism is ahead, but by less than the margin for chance. */
-function findSmallGain(pair: Pair): Pair | undefined {
-  const { lab, withoutIt } = pair
-  return Object.entries((lab.play!.without as Without).gains)
-    .map(([key, { isNoisy: _, ...figure }]) => {
-      const margin = Math.max(figure.margin ?? 1, SMALL_GAIN * withoutIt.figures[key]!)
-      return { ...pair, lab: withFigures(lab, { gains: { [key]: { ...figure, margin } } }) }
-    })
-    .find(hasGain)
-}
-
-function* gainsOnOtherSeeds(named: AnyLab, pair: Pair, { scenario, to }: ComparedPeriod): Replays<boolean> {
-  const { lab, second } = pair
-  const [first, other] = isRestored(second) ? [second.scenario, scenario] : [scenario, second.scenario]
-  for (let step = 1; step <= OTHER_SEEDS; step += 1) {
-    const seed = scenario.seed > Number.MAX_SAFE_INTEGER - OTHER_SEEDS ? step : scenario.seed + step
-    const withIt = yield* replay(named, lab, { ...first, seed }, second.since, to)
-    const withoutIt = yield* replay(named, lab, { ...other, seed }, second.since, to)
-    if (!hasGain({ ...pair, withIt, withoutIt })) return false
-  }
-  return true
-}
-
-/** Keeps the start of an incident from being read as its verdict, if the beat has room. */
-function adviseToPlayOn(lab: AnyLab, { from, isOver, scenario, to }: ComparedPeriod, text: string): string {
-  const lastAction = Math.max(from, scenario.acts.findLast(({ at }) => at <= to)?.at ?? 0)
-  if (isOver || to - lastAction >= EARLY * playSpeedOf(lab)) return text
-  return [`${text} Play on to see more.`, `${text} Play on.`].find(fitsBeat) ?? text
-}
-
-/** A reason describes the run with the mechanism, which need not be the user's, and only the time that the totals cover. */
-function introduce({ second }: Pair, { kind, text }: Reason): string {
-  const reason = second.since > 0 && kind === 'noGain' ? `Since the switch, ${inSentence(text)}` : text
-  const introduced = `Another run adds ${second.name}. ${reason}`
-  return isRestored(second) && fitsBeat(introduced) ? introduced : reason
-}
-
-/** Gives the reason for a harm, and then its amount if the beat has room. */
-function tellHarm(
-  named: AnyLab,
-  pair: Pair,
-  summary: WithoutSummary,
-  reason: Reason,
-): Pick<Answer, 'text' | 'figures'> {
-  const { second, withIt, withoutIt } = pair
-  const { gains, prices } = named.play!.without
-  const [full, brief] = [false, true].map((isBrief) =>
-    tellLoss(reason.isPrice ? prices : gains, withIt, withoutIt, isBrief),
-  )
-  const losses = [!reason.isPrice && summary.kind === 'worse' && summary.charted, full, brief].flatMap(
-    (each) => each || [],
-  )
-  // Without the mechanism's name, a sentence gives the figures of the user's run.
-  const lost = [
-    ...losses.map(({ key, text }) => ({ key, text: `With ${second.name}, ${text}.` })),
-    ...losses.flatMap(({ key, text }) => (isRestored(second) ? [] : { key, text: `${capitalize(text)}.` })),
-  ].find(({ text }) => fitsBeat(`${reason.text} ${text}`))
-  const amount = lost?.text ?? (brief || reason.isPrice ? '' : 'That left no clear gain.')
-  const why = introduce(pair, reason)
-  const text = appendFitting(fitsBeat(`${why} ${amount}`.trim()) ? why : reason.text, amount)
-  return { text, figures: [lost ?? brief].flatMap((each) => each?.key ?? []) }
-}
-
-/** Returns the lab's reason and its sentence on the mechanism's purpose. They apply only to its built-in main mechanism. */
-function explainPair(named: AnyLab, comparison: LabComparison, period: ComparedPeriod, pair: Pair, gain: string) {
-  const { from, isOver, scenario, to } = period
-  const { lab, second, withIt, withoutIt } = pair
-  const { other } = second
-  const situation = readSituation(
-    named,
-    isRestored(second) ? second.scenario : scenario,
-    Math.max(from, second.since),
-    to,
-  )
-  const isBuiltIn = designOf(scenario.params) === ''
-  const isMain = isBuiltIn && (other.kind === 'restored' || (other.kind === 'without' && !other.part))
+/** Returns what the built-in main mechanism is for: "Once enough failures open it, the breaker makes calls fail fast." */
+function describePurpose({ declared, lab, outcomes, period, resolved, scenario, verdict }: Candidate): string {
+  const { other } = resolved
+  const isMain = other.kind === 'restored' || (other.kind === 'without' && !other.part)
   // A restored setting can serve another purpose.
-  const isRelated = isBuiltIn && other.kind === 'settings' && !withoutIt.isOff && gain in named.play!.without.gains
-  const summary = summarize(pair, isOver)
-  // Fewer messages count as help, but are not the gain that the mechanism is for.
-  const account: WithoutSummary = summary.kind === 'helps' && !summary.hasGain ? { ...summary, kind: 'same' } : summary
+  const isRelated =
+    other.kind === 'settings' && !outcomes[1].isOff && verdict.charted in (lab.play?.without.gains ?? {})
+  if (designOf(scenario.params) !== '' || verdict.isHarm || !(isMain || isRelated)) return ''
+  return declared.purpose?.(paramsAt(lab, verdict.subject === 'own' ? scenario : resolved.scenario, period.to)) ?? ''
+}
+
+/** Replays an incident and its other run, and returns their verdict. A small gain counts only if other seeds have it too. */
+export function* findAnswer(catalogLab: AnyLab, declared: LabComparison, incident: ComparedPeriod): Replays<Answer> {
+  // Later actions belong to another incident, or have not been played.
+  const acts = incident.scenario.acts.filter(({ at }) => at <= incident.to)
+  const played = { ...incident, scenario: { ...incident.scenario, acts } }
+  const chosen = yield* choosePair(catalogLab, declared, played)
+  const isOpenToChance = ['same', 'costs'].includes(chosen.verdict.kind) && !chosen.verdict.isHarm
+  const small = isOpenToChance ? findSmallGain(chosen) : undefined
+  const pair = small && (yield* gainsOnOtherSeeds(catalogLab, small, played)) ? small : chosen
+  const { period, resolved, samples } = pair
+  const isLoss = pair.verdict.isHarm || (pair.verdict.kind === 'worse' && !pair.verdict.hasGain)
+  const kind = isLoss ? 'harm' : pair.verdict.hasGain ? 'gain' : 'noGain'
+  // The start of an incident must not be read as its verdict.
+  const sinceAction = incident.to - Math.max(incident.from, acts.at(-1)?.at ?? 0)
+  const isEarly = kind === 'noGain' && period.end === 'open' && sinceAction < EARLY * playSpeedOf(catalogLab)
+  const advice = isEarly ? ' Play on.' : ''
+  const { verdict } = judgeComparison(pair, pair, { fits: (each) => fitsBeat(each + advice) })
+  const text = appendFitting(verdict.text + advice, describePurpose(pair))
+  const time = findDifference(pair, incident.to) ?? incident.to
   return {
-    purpose: ((isMain || isRelated) && comparison.purpose?.(situation.params)) || '',
-    reason: isMain ? findReason(lab, comparison, situation, account, [withIt, withoutIt]) : undefined,
+    kind,
+    other: resolved.other,
+    title: resolved.title,
+    text,
+    verdict,
+    period,
+    samples,
+    time,
+    playedTo: incident.to,
   }
-}
-
-/** Returns the runs to compare. A small gain counts only if other seeds have it too. */
-function* findTellingPair(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<Pair> {
-  const chosen = yield* choosePair(named, comparison, period)
-  const small = ['same', 'costs'].includes(summarize(chosen, period.isOver).kind) && findSmallGain(chosen)
-  return small && (yield* gainsOnOtherSeeds(named, small, period)) ? small : chosen
-}
-
-/** Replays an incident and its other run, and tells the gain or the reason why there is none. */
-export function* findAnswer(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<Answer> {
-  const pair = yield* findTellingPair(named, comparison, period)
-  const { lab, second, withIt, withoutIt } = pair
-  const summary = summarize(pair, period.isOver)
-  const isLoss = summary.kind === 'worse' && summary.charted !== undefined
-  const charted = summary.hasGain || isLoss ? summary.charted?.key : undefined
-  const gain = charted ?? findChartedGain(lab, { ...summary, figures: [] }, withIt, withoutIt)
-  const beat = { other: second.other, title: second.title, gain, figures: summary.figures }
-  const { purpose, reason } = explainPair(named, comparison, period, pair, gain)
-  if (reason?.kind === 'harm' && (reason.isPrice || !summary.hasGain)) {
-    const harm = tellHarm(named, pair, summary, reason)
-    return { ...beat, ...harm, kind: 'harm', gain: harm.figures[0] ?? gain }
-  }
-  // In a tie, one figure can improve at another's expense, as when slow reads fail instead.
-  if (summary.hasGain && !(isLoss && reason))
-    return { ...beat, kind: 'gain', text: appendFitting(summary.text, purpose) }
-  const tell = (...sentences: Parameters<typeof appendFitting>): string =>
-    adviseToPlayOn(named, period, appendFitting(...sentences))
-  if (!reason)
-    return { ...beat, kind: 'open', text: tell(isLoss ? summary.text : summary.lead, purpose || withIt.hint) }
-  const figures = reason.figure ? [reason.figure] : []
-  return { ...beat, kind: 'noGain', figures, text: tell(introduce(pair, reason), purpose) }
 }

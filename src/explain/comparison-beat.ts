@@ -8,25 +8,26 @@ import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { Position } from '../sim/model.ts'
 import { SeekableRun } from '../sim/seekable-run.ts'
 import { findDecidingSetting } from './account/setting.ts'
-import { type Answer, type ComparedPeriod, findAnswer, SLICE } from './answer.ts'
+import { type Answer, type ComparedPeriod, findAnswer } from './answer.ts'
+import { SLICE } from './comparison-samples.ts'
 import type { Incident } from './types.ts'
 
 /** The incident that a last beat compares. */
 export type ComparedIncident = Omit<ComparedPeriod, 'setting'> & Pick<Incident, 'harm'>
 
-/** The last beat of a walkthrough. It stands at the instant whose totals it quotes. */
+/** The last beat of a walkthrough. It stands at the instant at which the two runs differ most. */
 export interface ComparisonBeat extends Answer {
   readonly position: Position
 }
 
 /** Replays a scenario, and returns other values of the settings that decided its harm. */
 export function* findOtherValues(
-  named: AnyLab,
+  catalogLab: AnyLab,
   scenario: Scenario,
   harm: Incident['harm'],
 ): Generator<number, ParamValues | undefined> {
   if (!harm) return undefined
-  const lab = labOf(named, scenario.params)
+  const lab = labOf(catalogLab, scenario.params)
   const run = new SeekableRun(simulationSetup(lab, scenario), toInterventions(lab, scenario))
   while (run.seek(harm.end, SLICE) === 'behind') yield 0
   const history = { acts: scenario.acts, events: harm.actEvents, params: scenario.params }
@@ -44,7 +45,7 @@ export function* findComparisonBeat(
   // The number of replays is not known in advance, so each fills half of what remains.
   for (let remaining = 1; ; ) {
     const step = work.next()
-    if (step.done) return { ...step.value, position: { time: period.to, event: LAST_EVENT } }
+    if (step.done) return { ...step.value, position: { time: step.value.time, event: LAST_EVENT } }
     yield 1 - remaining * (1 - step.value / 2)
     if (step.value === 1) remaining /= 2
   }

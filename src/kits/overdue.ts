@@ -19,15 +19,6 @@ export function countSentBefore({ calls }: Requests, time: Millis): number {
   return count
 }
 
-/** Returns how long the oldest user request in flight has waited, or 0 if there is none. */
-export function findLongestWait({ calls }: Requests, now: Millis): Millis {
-  const { caller, held, sentAt } = calls
-  let oldest = now
-  for (let row = 0; row < held.length; row += 1)
-    if ((held[row]! & HELD_BY_CALLER) !== 0 && caller[row] === USER) oldest = Math.min(oldest, sentAt[row]!)
-  return now - oldest
-}
-
 interface Counted<World> {
   readonly count: number
   readonly world: World

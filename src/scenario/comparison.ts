@@ -1,21 +1,62 @@
+// The verdict of a comparison. Play, a story's last beat, a slide and a clip all take theirs from `judgeComparison`.
 import { formatEventTime, type Millis } from '../base/units.ts'
-import type { Caption } from '../contract/caption.ts'
-import type { LabComparison, Situation } from '../contract/comparison.ts'
+import type { LabComparison, ShownReason, Situation } from '../contract/comparison.ts'
 import { designOf } from '../contract/design/design-slot.ts'
+import { toCompared } from '../contract/display/comparison-table.ts'
 import {
   type ComparisonSummary,
-  describeAmount,
   describeChange,
+  describeLoss,
   describeWithout,
+  listClearDifferences,
+  type Wording,
 } from '../contract/display/comparison-text.ts'
-import { listDifferences } from '../contract/display/differences.ts'
 import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { isHarm, type RunOutcome, type Without } from '../contract/without.ts'
-import { isInForce, listEpisodes } from './episodes.ts'
-import { listRemovable, type ResolvedRun } from './other-run.ts'
+import { type Figure, figuresOf, isHarm, type RunOutcome, type Without } from '../contract/without.ts'
+import { findGreatestDifference, type Period, type SampledPeriod, toFailuresKey } from './comparison-period.ts'
+import { listEpisodes } from './episodes.ts'
+import { listRemovable, type ResolvedRun, withFigures } from './other-run.ts'
 import { paramsAt } from './run.ts'
-import type { OtherRun, Scenario } from './scenario.ts'
+import { isTunable, type OtherRun, type Scenario } from './scenario.ts'
+
+export interface Verdict extends ComparisonSummary {
+  /** The run that the sentence and the table's differences describe. It is the other one if that has the mechanism. */
+  readonly subject: 'own' | 'other'
+  /** Whether it reports a gain: one of the lab's, or less of a price that callers experience or that shows trouble. */
+  readonly hasGain: boolean
+  /** Set if a recorded cause says that the mechanism did harm. */
+  readonly isHarm: boolean
+  /** The key of the figure to chart. */
+  readonly charted: string
+}
+
+/** Two runs over one period. The table, the chart and the sentence read only this. */
+export interface JudgedComparison extends SampledPeriod {
+  /** The lab, with the figures that can judge this period. */
+  readonly lab: AnyLab
+  /** The figures of the verdict's subject, and those of the run that it is compared with. */
+  readonly outcomes: readonly [subject: RunOutcome, rival: RunOutcome]
+  readonly verdict: Verdict
+}
+
+/** A comparison's two runs, and what their lab declares. */
+export interface ComparedPair {
+  readonly scenario: Scenario
+  readonly resolved: ResolvedRun
+  readonly declared: LabComparison
+  /** Set if the other run's settings are offered as a remedy, so that the verdict describes that run. */
+  readonly isRemedy?: boolean | undefined
+}
+
+interface VerdictOptions extends Pick<Wording, 'previous'> {
+  /** Whether a text is short enough. The verdict has the longest wording that is. */
+  readonly fits?: (text: string) => boolean
+}
+
+/** Two lines of the verdict's banner. */
+const MAX_LENGTH = 190
+const LENGTHS = ['full', 'brief', 'lead'] as const
 
 /** Reads what a run was put through in a period. */
 export function readSituation(lab: AnyLab, scenario: Scenario, from: Millis, to: Millis): Situation {
@@ -28,183 +69,223 @@ export function readSituation(lab: AnyLab, scenario: Scenario, from: Millis, to:
   }
 }
 
-/** Why a mechanism gained nothing, or too little for its price. */
-export interface Reason {
-  readonly kind: 'harm' | 'noGain'
-  readonly text: string
-  /** Set if the harm is one of the lab's prices. */
-  readonly isPrice?: true
-  /** The key of the figure whose value the text quotes. */
-  readonly figure?: string
+function withoutOf(lab: AnyLab): Without {
+  if (!lab.play) throw new Error(`${lab.id} has no figures to compare.`)
+  return lab.play.without
 }
 
-/** Whether the mechanism clearly raised a recorded cause of harm, which may have cancelled its gain. */
-function raisedCause({ causes = {}, gains }: Without, withIt: RunOutcome, withoutIt: RunOutcome): boolean {
-  const isCause = (key: string): boolean => Object.values(gains).some((gain) => gain.causes?.includes(key))
-  return listDifferences(causes, [withIt], [withoutIt]).some(({ isBetter, key }) => !isBetter && isCause(key))
+/** Returns one of the figures or causes by which a comparison is judged. */
+export function findFigure(lab: AnyLab, key: string): Figure | undefined {
+  const without = withoutOf(lab)
+  return { ...figuresOf(without), ...without.causes }[key]
+}
+
+/**
+ * Returns the lab with the figures that can judge a period. A figure of the last few seconds says nothing about a whole
+ * incident. Once both runs have recovered, what is still in flight is no harm, so only failures count.
+ */
+function selectFigures(lab: AnyLab, { end }: Period): AnyLab {
+  if (end === 'open') return lab
+  const select = (figures: Without['gains']): Without['gains'] =>
+    Object.fromEntries(
+      Object.entries(figures).flatMap(([key, figure]) => {
+        if (figure.isMomentary) return []
+        const { briefText: _, failures, isShortfall: __, pendingText, shortfallText: ___, ...rest } = figure
+        return [end === 'recovered' && pendingText ? [toFailuresKey(key), { ...rest, ...failures }] : [key, figure]]
+      }),
+    )
+  const { gains, prices } = withoutOf(lab)
+  return withFigures(lab, { gains: select(gains), prices: select(prices) })
+}
+
+/** What the steps of a verdict share. `outcomes` has the subject first. */
+interface Case extends ComparedPair, Pick<JudgedComparison, 'lab' | 'outcomes' | 'period'> {
+  readonly subject: Verdict['subject']
+}
+
+const toNotice = (text: string): ComparisonSummary => ({ kind: 'pending', text, figures: [] })
+
+/** An action changed little if the smaller of the two runs' harms is at least this part of the larger. */
+const MIN_HARM_RATIO = 0.8
+
+/** Tells what one action did, and whether something else is enough to cause the harm. */
+function describeAction(
+  { lab, outcomes, period, resolved: { isFault, name }, scenario }: Case,
+  { episode: key, onlyEnd }: Extract<OtherRun, { kind: 'action' }>,
+  wording: Wording,
+): ComparisonSummary {
+  const episode = listEpisodes(lab, scenario).find((each) => each.key === key)
+  if (!episode) return toNotice('This action is no longer in the run, so both runs are the same.')
+  if (episode.start > period.to) return toNotice('This action comes later, so both runs are the same so far.')
+  const leadsWithGain = onlyEnd === true || episode.group === 'mechanism'
+  const summary = describeChange(lab, ...outcomes, { name, isFault, leadsWithGain }, wording)
+  const amountsOf = (harm: string): readonly number[] => outcomes.map(({ figures }) => Number(figures[harm]))
+  const harms = Object.entries(withoutOf(lab).gains).flatMap(([each, figure]) =>
+    isHarm(figure, Number(outcomes[0].figures[each])) ? each : [],
+  )
+  const remains = (harm: string): boolean =>
+    Math.min(...amountsOf(harm)) >= MIN_HARM_RATIO * Math.max(...amountsOf(harm))
+  if (!harms[0] || leadsWithGain || !harms.every(remains)) return summary
+  const text = `${summary.text} Most of the harm also occurs without it.`
+  return { ...summary, text, figures: [...summary.figures, harms[0]] }
+}
+
+/** Tells what other settings, a design or an action of another size did. Only the mechanism's settings are meant to help. */
+function describeVariation({ lab, outcomes, resolved, scenario, subject }: Case, wording: Wording): ComparisonSummary {
+  const { other } = resolved
+  if (resolved.name === '' && other.kind === 'resized') return toNotice('Both runs have the same actions.')
+  if (resolved.name === '') return toNotice('Both runs have the same settings. Drag a setting to change your run.')
+  const isOfDesign = designOf(scenario.params) !== designOf(resolved.scenario.params)
+  const ownName = resolved.ownName ?? `${inSentence(resolved.ownLabel)}’s ${isOfDesign ? 'design' : 'settings'}`
+  const isOfMechanism = other.kind === 'settings' && Object.keys(other.overrides).some((key) => isTunable(lab, key))
+  const change = { name: subject === 'own' ? ownName : resolved.name, leadsWithGain: isOfDesign || isOfMechanism }
+  return describeChange(lab, ...outcomes, change, wording)
+}
+
+/** Words the two runs, without a reason. The hint asks for a fault, so it is given only while the period is open. */
+function describePair(pair: Case, wording: Wording, isHinted: boolean): ComparisonSummary {
+  const { declared, lab, outcomes, period, resolved, scenario, subject } = pair
+  const { name, other, removedAt = 0 } = resolved
+  if (removedAt > period.to)
+    return toNotice(
+      `The other run keeps ${name} until ${formatEventTime(removedAt)}, so both runs are the same so far.`,
+    )
+  if (other.kind === 'action') return describeAction(pair, other, wording)
+  if (other.kind !== 'without' && !(other.kind === 'restored' && subject === 'other'))
+    return describeVariation(pair, wording)
+  const on = listRemovable(declared.removables ?? [], paramsAt(lab, scenario, period.to))
+  const part = other.kind === 'without' && other.part !== undefined && on.find(({ gain }) => gain === other.part)
+  const withIt = part === false ? outcomes[0] : { ...outcomes[0], name, hint: part?.hint ?? '', isOff: !part }
+  const hint = withIt.isOff || (isHinted && period.end === 'open') ? withIt.hint : ''
+  return describeWithout(lab, { ...withIt, hint }, outcomes[1], wording)
+}
+
+/** Why a mechanism gained nothing, did harm, or had a price that dwarfs its gain. */
+interface Reason {
+  readonly kind: 'noGain' | 'harm' | 'price'
+  readonly shown: ShownReason
 }
 
 /** Two runs did equally badly if no gain differs by more than this part, although large counts make that a clear loss. */
 const TIE_TOLERANCE = 0.03
 
-const isTie = ({ gains }: Without, { figures: own }: RunOutcome, { figures: other }: RunOutcome): boolean =>
-  !Object.keys(gains).some((key) => Math.abs(own[key]! - other[key]!) > TIE_TOLERANCE * other[key]!)
-
-/** Tells how little harm there was to prevent, if callers came to hardly any without the mechanism. */
-function tellLittleHarm(
-  lab: AnyLab,
-  { params }: Situation,
-  { name }: RunOutcome,
-  { figures }: RunOutcome,
-): Reason | undefined {
-  const gains = Object.entries((lab.play!.without as Without).gains)
-    .filter(([, { isBenefit, isInternal }]) => !isBenefit && !isInternal)
-    .map(([key, figure]) => ({ figure, key, value: figures[key]! }))
-    .filter(({ value }) => !Number.isNaN(value))
-  if (gains.some(({ figure, value }) => (figure.isViolation ? value > 0 : isHarm(figure, value)))) return undefined
-  const [first] = gains
-  if (!first) return undefined
-  const { figure, key, value } = first
-  const clause = (figure.shortfallText ?? figure.text).replace('{n}', Math.round(value) > 0 ? 'only {n}' : '{n}')
-  const amount = describeAmount(lab, { ...figure, shortfallText: clause }, value, params)
-  return { kind: 'noGain', text: `Even without ${name}, ${amount}.`, figure: key }
-}
-
-/**
- * Returns the reason for an account without a gain, or with a far larger price. A user's design has none, because it may
- * work differently.
- */
-export function findReason(
-  lab: AnyLab,
-  { explainHarm, explainNoGain, explainPrice }: LabComparison,
-  situation: Situation,
-  { kind }: ComparisonSummary,
-  [withIt, withoutIt]: readonly [RunOutcome, RunOutcome],
-): Reason | undefined {
-  if (kind === 'off' || designOf(situation.params) !== '') return undefined
-  const evidence = { ...situation, own: withIt.figures, other: withoutIt.figures }
-  const price = kind !== 'same' && kind !== 'pending' && explainPrice?.(evidence)
-  if (price) return { kind: 'harm', text: price, isPrice: true }
+/** Returns the lab's reason. It applies only to the built-in main mechanism. */
+function findReason(pair: Case, kind: ComparisonSummary['kind']): Reason | undefined {
+  const { declared, lab, outcomes, period, resolved, scenario, subject } = pair
+  const { other: value } = resolved
+  const isMain = value.kind === 'restored' ? subject === 'other' : value.kind === 'without' && !value.part
+  if (!isMain || kind === 'off' || kind === 'pending' || designOf(scenario.params) !== '') return undefined
+  const [{ figures: own }, { figures: other }] = outcomes
+  const situation = readSituation(lab, subject === 'own' ? scenario : resolved.scenario, period.from, period.to)
+  const evidence = { ...situation, own, other }
+  const price = kind !== 'same' && declared.explainPrice?.(evidence)
+  if (price) return { kind: 'price', shown: price }
   if (kind === 'helps') return undefined
-  const isHarmful = kind === 'worse' || raisedCause(lab.play!.without as Without, withIt, withoutIt)
-  const harm = isHarmful && explainHarm?.(evidence)
-  if (harm) return { kind: 'harm', text: harm }
-  if (kind === 'worse' && !isTie(lab.play!.without as Without, withIt, withoutIt)) return undefined
-  const noGain =
-    kind === 'pending'
-      ? `The run ${withIt.awaits ? 'with' : 'without'} ${withIt.name} ${withIt.awaits ?? withoutIt.awaits}.`
-      : explainNoGain?.(evidence)
-  return noGain ? { kind: 'noGain', text: noGain } : tellLittleHarm(lab, situation, withIt, withoutIt)
-}
-
-/** A run at the instant that is compared. */
-export interface MeasuredRun {
-  readonly scenario: Scenario
-  readonly position: { readonly time: Millis }
-  readonly outcome: RunOutcome
-}
-
-/** Tells what the mechanism did for a run. Once the user has acted, a reason for a missing gain replaces the fault to try. */
-function explainWithout(
-  { lab, since }: ResolvedRun,
-  comparison: LabComparison,
-  { outcome, position, scenario }: MeasuredRun,
-  withoutIt: RunOutcome,
-  previous?: ComparisonSummary,
-): ComparisonSummary {
-  const account = describeWithout(lab, outcome, withoutIt, previous)
-  if (account.kind === 'pending' || !scenario.acts.some(({ at }) => at <= position.time)) return account
-  const situation = readSituation(lab, scenario, since, position.time)
-  const reason = findReason(lab, comparison, situation, account, [outcome, withoutIt])
-  if (!reason) return account
-  const { text } = describeWithout(lab, { ...outcome, hint: '' }, withoutIt, previous)
-  const purpose = (reason.kind === 'noGain' && comparison.purpose?.(situation.params)) || ''
-  const figures = [...account.figures, ...(reason.figure ? [reason.figure] : [])]
-  return { ...account, figures, text: `${text} ${reason.text} ${purpose}`.trim() }
-}
-
-/** An action changed little if the smaller of the two runs' harms is at least this part of the larger. */
-const MIN_HARM_RATIO = 0.8
-
-const toPlainAccount = (text: string): ComparisonSummary => ({ kind: 'pending', text, figures: [] })
-
-/** Tells what one action did, and whether something else is enough to cause the harm. */
-function explainAction(
-  { isFault, lab, name }: ResolvedRun,
-  { episode: key, onlyEnd }: Extract<OtherRun, { kind: 'action' }>,
-  { outcome, position, scenario }: MeasuredRun,
-  withoutIt: RunOutcome,
-  previous?: ComparisonSummary,
-): ComparisonSummary {
-  const episode = listEpisodes(lab, scenario).find((each) => each.key === key)
-  if (!episode) return toPlainAccount('This action is no longer in the run, so both runs are the same.')
-  if (episode.start > position.time) return toPlainAccount(`${name} comes later, so both runs are the same so far.`)
-  const account = describeChange(lab, outcome, withoutIt, { name, isFault, leadsWithGain: onlyEnd === true }, previous)
-  const harms = Object.entries((lab.play!.without as Without).gains).flatMap(([each, figure]) =>
-    isHarm(figure, outcome.figures[each]!) ? each : [],
+  const without = withoutOf(lab)
+  // A recorded cause of harm that has clearly risen may have cancelled the gain.
+  const hasRaisedCause = listClearDifferences(without, ...outcomes).some(
+    ({ isBetter, key }) => !isBetter && Object.values(without.gains).some(({ causes }) => causes?.includes(key)),
   )
-  const remains = (harm: string): boolean => {
-    const amounts = [outcome.figures[harm]!, withoutIt.figures[harm]!]
-    return Math.min(...amounts) >= MIN_HARM_RATIO * Math.max(...amounts)
-  }
-  if (!harms[0] || onlyEnd || episode.group === 'mechanism' || !harms.every(remains)) return account
-  const text = `${account.text} Most of the harm also occurs without it, so something else is enough to cause that.`
-  return { ...account, text, figures: [...account.figures, harms[0]] }
+  const harm = (kind === 'worse' || hasRaisedCause) && declared.explainHarm?.(evidence)
+  if (harm) return { kind: 'harm', shown: harm }
+  // Until the user has acted, the hint says what to try.
+  if (!scenario.acts.some(({ at }) => at <= period.to)) return undefined
+  const differs = (key: string): boolean =>
+    Math.abs(Number(own[key]) - Number(other[key])) > TIE_TOLERANCE * Number(other[key])
+  const noGain = !(kind === 'worse' && Object.keys(without.gains).some(differs)) && declared.explainNoGain?.(evidence)
+  return noGain ? { kind: 'noGain', shown: noGain } : undefined
 }
 
-function explainPair(
-  resolved: ResolvedRun,
-  comparison: LabComparison,
-  own: MeasuredRun,
-  outcome: RunOutcome,
-  previous?: ComparisonSummary,
-): ComparisonSummary {
-  const { lab, name, other, removedAt = 0, scenario } = resolved
-  if (removedAt > own.position.time)
-    return toPlainAccount(
-      `The other run keeps ${name} until ${formatEventTime(removedAt)}, so both runs are the same so far.`,
+type Sentence = Pick<ComparisonSummary, 'text' | 'figures'>
+
+/** Lists the wordings of a verdict, the fullest first. A reason takes the place of the hint, and of the cause's clause. */
+function* listWordings(pair: Case, reason: Reason | undefined, { previous }: Wording): Iterable<Sentence> {
+  const word = (length: NonNullable<Wording['length']>, isHinted = false): Sentence =>
+    describePair(pair, { previous, length }, isHinted)
+  if (reason) {
+    const [because, ...shown] = reason.shown
+    const { gains, prices } = withoutOf(pair.lab)
+    const losses = [false, true].flatMap((isBrief) =>
+      reason.kind === 'noGain'
+        ? []
+        : (describeLoss(reason.kind === 'price' ? prices : gains, ...pair.outcomes, isBrief) ?? []),
     )
-  if (other.kind === 'action') return explainAction(resolved, other, own, outcome, previous)
-  if (other.kind === 'resized')
-    return name === ''
-      ? toPlainAccount('Both runs have the same actions.')
-      : describeChange(lab, own.outcome, outcome, { name: 'your run’s action', leadsWithGain: true }, previous)
-  if (other.kind === 'without' && other.part === undefined)
-    return explainWithout(resolved, comparison, own, outcome, previous)
-  if (other.kind === 'without') {
-    const on = listRemovable(comparison.removables ?? [], paramsAt(lab, own.scenario, own.position.time))
-    const part = on.find(({ gain }) => gain === other.part)
-    return describeWithout(lab, { ...own.outcome, name, hint: part?.hint ?? '', isOff: !part }, outcome, previous)
+    const wholes = reason.kind === 'harm' ? [] : [word('full'), word('brief')]
+    for (const { figures, text } of [...wholes, ...losses, word('lead')])
+      yield { text: `${text} ${because}`, figures: [...figures, ...shown] }
   }
-  if (other.kind === 'restored' && own.outcome.isOff)
-    return explainWithout(resolved, comparison, { ...own, scenario, outcome }, own.outcome, previous)
-  if (name === '') return toPlainAccount('Both runs have the same settings. Drag a setting to change your run.')
-  const yours =
-    designOf(own.scenario.params) === designOf(scenario.params) ? 'your run’s settings' : 'your run’s design'
-  return describeChange(lab, own.outcome, outcome, { name: yours, leadsWithGain: true }, previous)
+  for (const length of LENGTHS) yield* [word(length, true), word(length)]
+}
+
+/** Opens a sentence with its period, unless that is the whole incident: "So far, with the breaker, …". */
+function addPeriod(text: string, { end, isSinceSwitch }: Period): string {
+  if (isSinceSwitch) return `Since the change of strategy, ${inSentence(text)}`
+  return end === 'open' ? `So far, ${inSentence(text)}` : text
+}
+
+function judge(pair: Case, { fits = (text) => text.length <= MAX_LENGTH, previous }: VerdictOptions): Verdict {
+  const { lab, outcomes, period, resolved, subject } = pair
+  const without = withoutOf(lab)
+  const { figures: told, kind } = describePair(pair, { previous }, false)
+  const isOfMechanism = resolved.other.kind === 'without' || resolved.other.kind === 'restored'
+  const gain = listClearDifferences(without, ...outcomes, previous).find(
+    ({ figure, isBetter, key }) =>
+      isBetter &&
+      told.includes(key) &&
+      (key in without.gains || (kind !== 'worse' && (!figure.isInternal || figure.isSymptom))),
+  )
+  // Fewer messages count as help, but are not the gain that the mechanism is for.
+  const reason = findReason(pair, isOfMechanism && kind === 'helps' && !gain ? 'same' : kind)
+  let sentence: Sentence = { text: '', figures: [] }
+  for (const { figures, text } of listWordings(pair, reason, { previous })) {
+    sentence = { figures, text: kind === 'off' || kind === 'pending' ? text : addPeriod(text, period) }
+    if (fits(sentence.text)) break
+  }
+  const applies = (key: string): boolean => outcomes.some(({ figures }) => !Number.isNaN(figures[key]))
+  const charted = [...sentence.figures, ...Object.keys(without.gains)].find(applies) ?? ''
+  const hasHarm = reason !== undefined && reason.kind !== 'noGain'
+  return { ...sentence, kind, subject, charted, hasGain: gain !== undefined && !hasHarm, isHarm: hasHarm }
+}
+
+/** Judges two runs over a sampled period. Every figure that the verdict quotes is among its `figures`. */
+export function judgeComparison(
+  pair: ComparedPair,
+  sampled: SampledPeriod,
+  options: VerdictOptions = {},
+): JudgedComparison {
+  const { period, samples } = sampled
+  const { resolved } = pair
+  const lab = selectFigures(resolved.lab, period)
+  const first = samples[0]
+  const last = samples.at(-1)
+  if (!first || !last) throw new Error('A period has at least one sample.')
+  const read = (side: Verdict['subject']): RunOutcome => {
+    // An action at time 0 is part of the first sample.
+    const start = period.from > 0 ? first[side].outcome.figures : undefined
+    const [all, judging] = [resolved.lab, lab].map((each) =>
+      toCompared(each, last[side].outcome, start, period.isSinceSwitch),
+    )
+    return { ...last[side].outcome, figures: { ...all?.figures, ...judging?.figures } }
+  }
+  const isOther = pair.isRemedy || (resolved.other.kind === 'restored' && last.own.outcome.isOff)
+  const outcomes = isOther ? ([read('other'), read('own')] as const) : ([read('own'), read('other')] as const)
+  const verdict = judge({ ...pair, lab, outcomes, period, subject: isOther ? 'other' : 'own' }, options)
+  return { period, samples, lab, outcomes, verdict }
 }
 
 /**
- * Returns the sentence of a comparison, from two outcomes of `toCompared` at one instant. Every figure that it quotes is
- * among its `figures`. During playback, pass the `previous` one, which keeps a small difference from coming and going.
+ * Returns the instant up to `until` at which the pictures best show the figure `preferred`, or else the verdict's. Runs that
+ * differ only by chance have none.
  */
-export function explainComparison(...pair: Parameters<typeof explainPair>): ComparisonSummary {
-  const account = explainPair(...pair)
-  const isPartial = pair[0].since > 0 && account.kind !== 'off' && account.kind !== 'pending'
-  return isPartial ? { ...account, text: `Since the change of strategy, ${inSentence(account.text)}` } : account
-}
-
-type CaptionedRun = MeasuredRun & { readonly caption: Pick<Caption, 'tone'> }
-
-/** Says why the figures of two runs at one time are not final, if they are not. */
-export function describeUnfinished(lab: AnyLab, own: CaptionedRun, other: CaptionedRun): string {
-  if (listEpisodes(lab, own.scenario).some((episode) => episode.isFault && isInForce(episode, own.position.time)))
-    return 'A fault is still on, so these figures are not final.'
-  const gains = Object.entries((lab.play!.without as Without).gains)
-  // A broken guarantee keeps a caption's tone for good, so waiting would change nothing.
-  const isFailing = ({ caption, outcome }: CaptionedRun): boolean =>
-    caption.tone === 'failed' && !gains.some(([key, { isViolation }]) => isViolation && outcome.figures[key]! > 0)
-  // The mechanism itself may be what refuses the work, so the note does not blame the user's run.
-  if (isFailing(own)) return 'The incident is not over, so these figures are not final.'
-  return isFailing(other) ? 'The other run is still failing, so these figures are not final.' : ''
+export function findDifference(
+  { lab, samples, verdict }: JudgedComparison,
+  until = Infinity,
+  preferred?: string,
+): Millis | undefined {
+  const played = samples.filter(({ time }) => time <= until)
+  const keys = [preferred ?? [], verdict.kind === 'same' && !verdict.isHarm ? [] : verdict.figures].flat()
+  return keys.flatMap((key) => {
+    const figure = findFigure(lab, key)
+    return (figure && findGreatestDifference(lab, played, key, figure)) ?? []
+  })[0]
 }

@@ -1,8 +1,9 @@
 // Derives the scenario and the title of a comparison's other run from its value.
-
-import { formatEventTime, type Millis } from '../base/units.ts'
+import { capitalize, formatEventTime, type Millis } from '../base/units.ts'
 import type { Removable } from '../contract/comparison.ts'
 import { DESIGN, designOf } from '../contract/design/design-slot.ts'
+import { formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
+import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, getParam, type ParamValues } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
@@ -15,7 +16,6 @@ import { paramsAt } from './run.ts'
 import { type OtherRun, presetScenario, type Scenario, withSettings } from './scenario.ts'
 import { differingFrom } from './setting-changes.ts'
 import { listDiffering, nameSettings } from './setting-names.ts'
-import { findStrategyChange } from './strategy.ts'
 import { withVersus } from './variation.ts'
 import { withoutMechanism } from './without.ts'
 
@@ -26,12 +26,16 @@ export interface ResolvedRun {
   /** What only one of the runs has, as it reads after "with": "fencing". Empty if nothing differs. */
   readonly name: string
   readonly title: string
-  /** The title of the user's run. */
+  /** What the user's run is called: "Your run". */
+  readonly ownLabel: string
+  /** The title of the user's run: "Your run: recovery timeout at 2 s". */
   readonly ownTitle: string
+  /** What only the user's run has, if that is one setting or action: "recovery timeout at 2 s". */
+  readonly ownName?: string | undefined
+  /** The headings of the user's run and the other one in the table and the chart: "With" and "Without". */
+  readonly headings: readonly [own: string, other: string]
   /** The lab, with the figures that judge this comparison. */
   readonly lab: AnyLab
-  /** The totals count from this time, when either run last changed its strategy. */
-  readonly since: Millis
   /** Set if the other run has the mechanism until this time. */
   readonly removedAt?: Millis
   /** Set if the other run lacks one of the user's faults. */
@@ -40,7 +44,8 @@ export interface ResolvedRun {
 
 type Derived = Pick<ResolvedRun, 'scenario' | 'name' | 'title'> & Partial<ResolvedRun>
 
-const OWN_TITLE = 'Your run'
+/** A value with more characters is too wide to head a column. */
+const MAX_HEADING = 9
 
 /** Returns the lab with some of its figures, or its way to turn the mechanism off, replaced. */
 export const withFigures = (lab: AnyLab, changes: Partial<Without>): AnyLab =>
@@ -84,7 +89,8 @@ function removeMechanism(lab: AnyLab, scenario: Scenario, from: Millis, time: Mi
   if (Object.keys(set).some((key) => getParam(lab, key).restarts || getParam(lab, key).replays)) return run
   const removal = [...(Object.keys(set).length > 0 ? [{ at: from, set }] : []), ...(act ? [{ at: from, do: act }] : [])]
   const acts = [...scenario.acts.filter(isEarlier), ...removal, ...whole.acts.filter((each) => !isEarlier(each))]
-  const title = `${run.title} from ${formatEventTime(from)}`
+  // Nothing is compared before the first action, so the title needs no time for that.
+  const title = scenario.acts[0]?.at === from ? run.title : `${run.title} from ${formatEventTime(from)}`
   return { ...run, scenario: { ...scenario, acts }, title, removedAt: from }
 }
 
@@ -109,7 +115,7 @@ function restoreMechanism(lab: AnyLab, scenario: Scenario, time: Millis): Derive
   const settings = withPushedSettings(lab, params, isStillOff ? on : withEarlier)
   const restored = withSettings({ ...scenario, acts }, settings)
   const name = nameOf(paramsAt(lab, restored, time))
-  return { scenario: restored, name, title: `With ${name}` }
+  return { scenario: restored, name, title: `With ${name}`, headings: ['Without', 'With'] }
 }
 
 /** Leaves a fault in force. An act that also begins another episode stays. */
@@ -121,18 +127,33 @@ function leaveOutEnd(lab: AnyLab, scenario: Scenario, episode: Episode, episodes
   return { scenario: { ...scenario, acts }, name, title: `Without ${name}` }
 }
 
+/** "“Backend down”", or "the change of rate limiter to “Token bucket”" for an option of the mechanism. */
+function nameAction(lab: AnyLab, scenario: Scenario, episode: Episode): string {
+  const { control, group, kind, values } = episode
+  const param = kind === 'setting' && group === 'mechanism' ? lab.params[control] : undefined
+  if (param?.kind !== 'choice' || !values) return `“${nameEpisode(lab, scenario, episode)}”`
+  const option = formatParamValue(param, values.extreme)
+  return `the change of ${inSentence(qualifiedLabel(param))} to “${option}”`
+}
+
 function leaveOut(lab: AnyLab, scenario: Scenario, key: string, onlyEnd = false): Derived {
   const episodes = listEpisodes(lab, scenario)
   const episode = episodes.find((each) => each.key === key)
   if (!episode) return { scenario, name: '', title: 'With the same actions' }
   if (onlyEnd) return leaveOutEnd(lab, scenario, episode, episodes)
-  const name = `“${nameEpisode(lab, scenario, episode)}”`
+  const name = nameAction(lab, scenario, episode)
   const isRepeated = episodes.some((each) => each !== episode && each.control === episode.control)
   const title = `Without ${name}${isRepeated ? ` at ${formatEventTime(episode.start)}` : ''}`
   return { scenario: withoutEpisode(lab, scenario, key), name, title, isFault: episode.isFault }
 }
 
-function changeSettings(lab: AnyLab, scenario: Scenario, overrides: ParamValues, time: Millis): Derived {
+function changeSettings(
+  lab: AnyLab,
+  scenario: Scenario,
+  overrides: ParamValues,
+  time: Millis,
+  ownLabel: string,
+): Derived {
   const varied = withVersus(lab, scenario, overrides)
   const other = paramsAt(lab, varied, time)
   const own = paramsAt(lab, scenario, time)
@@ -146,21 +167,21 @@ function changeSettings(lab: AnyLab, scenario: Scenario, overrides: ParamValues,
   )
   const name = nameSettings(lab, [...names, ...held], other, own)
   const ownName = nameSettings(lab, [...names, ...held.filter(setAt)], own, other, true, setAt)
+  const [only] = held.length === 0 && designOf(own) === designOf(other) && names.length === 1 ? names : []
   return {
     scenario: varied,
     name,
     title: `With ${name || 'the same settings'}`,
-    ownTitle: ownName ? `${OWN_TITLE}: ${ownName}` : OWN_TITLE,
+    ownTitle: ownName ? `${ownLabel}: ${ownName}` : ownLabel,
+    ownName: only && ownName,
+    headings: (only && findValueHeadings(lab, only, own, other)) || [ownLabel, 'Other run'],
   }
 }
 
-function derive(lab: AnyLab, scenario: Scenario, other: OtherRun, time: Millis, removables: readonly Removable[]) {
-  if (other.kind === 'settings') return changeSettings(lab, scenario, other.overrides, time)
-  if (other.kind === 'action') return leaveOut(lab, scenario, other.episode, other.onlyEnd)
-  if (other.kind === 'resized') return resizeAction(lab, scenario, other)
-  if (other.kind === 'restored') return restoreMechanism(lab, scenario, time)
-  const part = removables.find(({ gain }) => gain === other.part)
-  return removeMechanism(part ? focusOn(lab, part) : lab, scenario, other.from ?? 0, time)
+/** Returns the two values of a setting, such as "2 s" and "15 s", if they are short. */
+function findValueHeadings(lab: AnyLab, name: string, ...runs: readonly ParamValues[]): Derived['headings'] {
+  const [own = '', other = ''] = runs.map((run) => capitalize(formatParamValue(getParam(lab, name), run[name] ?? '')))
+  return own !== other && Math.max(own.length, other.length) <= MAX_HEADING ? [own, other] : undefined
 }
 
 /** Returns the other run of a scenario in Play, as it stands at `time`. A `part` needs the lab's `removables`. */
@@ -170,10 +191,15 @@ export function resolveOtherRun(
   other: OtherRun,
   time: Millis,
   removables: readonly Removable[] = [],
+  ownLabel = 'Your run',
 ): ResolvedRun {
-  const derived = derive(lab, scenario, other, time, removables)
-  // The removal of the mechanism is the difference under test, and no change of strategy.
-  const runs = other.kind === 'without' ? [scenario] : [scenario, derived.scenario]
-  const since = Math.max(...runs.map((run) => findStrategyChange(lab, run, time)))
-  return { other, lab, ownTitle: OWN_TITLE, since, ...derived }
+  function derive(): Derived {
+    if (other.kind === 'settings') return changeSettings(lab, scenario, other.overrides, time, ownLabel)
+    if (other.kind === 'action') return leaveOut(lab, scenario, other.episode, other.onlyEnd)
+    if (other.kind === 'resized') return resizeAction(lab, scenario, other, ownLabel)
+    if (other.kind === 'restored') return restoreMechanism(lab, scenario, time)
+    const part = removables.find(({ gain }) => gain === other.part)
+    return removeMechanism(part ? focusOn(lab, part) : lab, scenario, other.from ?? 0, time)
+  }
+  return { other, lab, ownLabel, ownTitle: ownLabel, headings: ['With', 'Without'], ...derive() }
 }

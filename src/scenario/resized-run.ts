@@ -32,11 +32,13 @@ function nameSize(lab: AnyLab, scenario: Scenario, { argument, episode: key }: R
 }
 
 /** Returns the run with its titles. It is the user's run if that no longer has the action, or the fault has no end. */
-export function resizeAction(lab: AnyLab, scenario: Scenario, other: Resized) {
+export function resizeAction(lab: AnyLab, scenario: Scenario, other: Resized, ownLabel: string) {
+  const headings = [ownLabel, 'Other run'] as const
   const episode = listEpisodes(lab, scenario).find(({ key }) => key === other.episode)
   if (!episode || (other.argument === undefined && episode.back.length === 0))
-    return { scenario, name: '', title: 'With the same actions' }
+    return { scenario, name: '', title: 'With the same actions', headings }
   const resized = { ...scenario, acts: resizeActs(scenario, episode, other) }
   const name = nameSize(lab, resized, other)
-  return { scenario: resized, name, title: `With ${name}`, ownTitle: `Your run: ${nameSize(lab, scenario, other)}` }
+  const ownName = nameSize(lab, scenario, other)
+  return { scenario: resized, name, title: `With ${name}`, ownName, ownTitle: `${ownLabel}: ${ownName}`, headings }
 }

@@ -57,7 +57,7 @@ export function summarizeRun(lab: AnyLab, played: Played, declared: PressWording
   const episodes = listEpisodes(lab, played).map((episode) => tellEpisode(lab, played, declared, episode))
   const actions = listBriefly(episodes, 'more actions followed')
   const settings = listBriefly(listUnusualSettings(lab, played.params, versus), 'other changed settings')
-  const lead = versus ? '“Your run” began as the sender’s,' : 'It starts'
+  const lead = versus ? 'The sender’s run began' : 'It starts'
   if (actions) return `In the shared run, ${actions}.${settings && ` ${lead} with ${settings}.`}`
   return settings ? `This run opened with ${settings}.` : 'The shared run has no actions or changed settings.'
 }

@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, useContext } from 'react'
 
-/** False in a comparison that counts from a change of strategy, which the whole run's totals would seem to contradict. */
+/** False in a comparison, whose table has the totals of one period. Others would seem to contradict it. */
 export const ShowsTotalsContext = createContext(true)
 
 export const useShowsTotals = (): boolean => useContext(ShowsTotalsContext)

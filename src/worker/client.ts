@@ -152,5 +152,5 @@ function runJob(job: Job, onProgress: (progress: JobProgress) => void, signal?: 
       }
     }
     worker.postMessage({ job })
-  }).finally(() => (finished && job.kind === 'sweep' ? releaseWorker(worker) : worker.terminate()))
+  }).finally(() => (finished && ['sweep', 'period'].includes(job.kind) ? releaseWorker(worker) : worker.terminate()))
 }

@@ -151,7 +151,6 @@ function detailOf(
     // The states of a mechanism that is not selected would contradict the picture.
     ...(isTabInactive(lab, lab.main ?? '', params) && { spans: [] }),
     samples: recorder.history.samples(window, now, world, params, probes),
-    ...(recorder.figures && { figures: recorder.figures.samples(window, now, world, params) }),
     ...(recorder.tracks && { tracks: recorder.tracks.read(window, run.end.time) }),
     ...firstSamplesOf(running, window),
     overdue: countOverdue(lab, { world, params, now }),

@@ -3,7 +3,6 @@ import type { Millis } from '../base/units.ts'
 import { type Probe, UNFINISHED } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { getParam, type Params, type ParamValues } from '../contract/param.ts'
-import { listChartedFigures } from '../contract/without.ts'
 import type { ChartWindow, Extremes, Readings, Samples } from './protocol.ts'
 
 /**
@@ -171,14 +170,6 @@ export class SampleHistory {
     })
     return { levels, pending, totals }
   }
-}
-
-/** Creates the history of the figures that Without charts. They are kept apart from the probes, which scripts read. */
-export function createFigureHistory(lab: AnyLab): SampleHistory | undefined {
-  if (!lab.play) return undefined
-  const figures = Object.entries(listChartedFigures(lab.play.without))
-  const probes = Object.fromEntries(figures.map(([name, figure]) => [name, { ...figure, kind: 'level' }]))
-  return new SampleHistory({ ...lab, probes } as AnyLab)
 }
 
 const doubled = (column: Float64Array): Float64Array => {

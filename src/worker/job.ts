@@ -14,6 +14,7 @@ import { demonstrateWarning } from '../experiment/proof.ts'
 import { type AnyViolationSearch, searchForViolation } from '../experiment/search.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
+import { type SampleRequest, samplePeriod } from '../explain/comparison-samples.ts'
 import { loadComparison } from '../labs/comparison-catalog.ts'
 import { loadCourseTasks } from '../labs/task-catalog.ts'
 import type { BreakingPointsJob, ClassJob, DrillJob, Job, JobProgress } from './protocol.ts'
@@ -86,6 +87,8 @@ export function* executeJob(
       const pair = job.shrink ? minimizeRunPair(lab, job.pair, findDifferences(lab, job.pair, job.until)) : job.pair
       return yield completed({ kind: 'differences', pair, ...findDifferences(lab, pair, job.until) })
     }
+    case 'period':
+      return yield* runPeriodJob(lab, job)
     case 'questions':
       return yield* runQuestionsJob(lab, job.design)
     case 'proof':
@@ -111,6 +114,14 @@ function runProofJob(lab: AnyLab, job: Extract<Job, { kind: 'proof' }>): JobProg
   const proof = own ?? (warning && demonstrateWarning(lab, warning, warning.example))
   if (!proof) throw new Error(`${lab.id} cannot demonstrate a warning for ${job.param}`)
   return { kind: 'proof', proof, own: own !== undefined }
+}
+
+function* runPeriodJob(lab: AnyLab, request: SampleRequest): Generator<JobProgress> {
+  const work = samplePeriod(lab, request)
+  for (let step = work.next(); ; step = work.next()) {
+    if (step.done) return yield completed({ kind: 'period', sampled: step.value })
+    yield { done: step.value, total: 1, result: { kind: 'pending' } }
+  }
 }
 
 function* runQuestionsJob(lab: AnyLab, design: string): Generator<JobProgress> {

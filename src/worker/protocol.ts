@@ -23,12 +23,14 @@ import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
 import type { BeatsQuery } from '../explain/beats/index.ts'
 import type { ComparedIncident, ComparisonBeat } from '../explain/comparison-beat.ts'
+import type { SampleRequest } from '../explain/comparison-samples.ts'
 import type { StopsQuery } from '../explain/guide/look-ahead.ts'
 import type { StopPlan } from '../explain/guide/stops.ts'
 import type { Recipe, RecipeQuestion } from '../explain/recipe/types.ts'
 import type { Incident, WhyExplanation } from '../explain/types.ts'
 import type { Tone } from '../machine/part.ts'
 import type { BreakingPointResult } from '../scenario/breaking-points/result.ts'
+import type { SampledPeriod } from '../scenario/comparison-period.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
 import type { Position } from '../sim/model.ts'
@@ -275,8 +277,6 @@ export interface FrameDetail {
   readonly samples: Samples
   /** Once another algorithm is selected: the probes that depend on it, for the one with which the run began. */
   readonly firstSamples?: Samples
-  /** The figures that Without charts. */
-  readonly figures?: Samples
   /** The data of the lab's tracks in the window, by key. */
   readonly tracks?: Readonly<Record<string, TrackData>>
   /** Requests that are still in flight long after they should have completed. */
@@ -365,7 +365,9 @@ export type Job =
   | { readonly kind: 'preset'; readonly lab: string; readonly preset: string }
   /** Executes the given runs of a sweep. Each update contains only the newest result. */
   | { readonly kind: 'sweep'; readonly lab: string; readonly sweep: Sweep; readonly runs: readonly number[] }
-  /** Compares a period of a run with the same period without the mechanism. */
+  /** Plays copies of a comparison's two runs through its period. */
+  | ({ readonly kind: 'period'; readonly lab: string } & SampleRequest)
+  /** Finds the comparison with which an incident's story ends. */
   | ({ readonly kind: 'without'; readonly lab: string } & ComparedIncident)
   /** Finds where two runs diverge. With `shrink`, it first minimises the pair. */
   | {
@@ -442,6 +444,7 @@ export type JobResult =
   | { readonly kind: 'check'; readonly verdict: TaskVerdict }
   | { readonly kind: 'questions'; readonly design: string; readonly questions: readonly DesignQuestion[] }
   | { readonly kind: 'class'; readonly report: ClassReport }
+  | { readonly kind: 'period'; readonly sampled: SampledPeriod }
   | { readonly kind: 'without'; readonly beat: ComparisonBeat }
   | { readonly kind: 'table'; readonly table: SolvedTable }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }

@@ -19,7 +19,7 @@ import { type AnySimulation, VALUES_PER_PART } from '../sim/simulation.ts'
 import type { Tally } from '../sim/tally.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
-import { createFigureHistory, SampleHistory } from './history.ts'
+import { SampleHistory } from './history.ts'
 import type { FlowPath, Frame, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
 import { TrackRecorder } from './tracks/track-recorder.ts'
 import { TrafficLog } from './traffic-log.ts'
@@ -60,7 +60,6 @@ export class Recorder implements Observer<unknown> {
   /** The model's event that is being handled. */
   #modelEvent: unknown
   readonly history: SampleHistory
-  readonly figures: SampleHistory | undefined
   readonly tracks: TrackRecorder | undefined
   #lines: Line[] = []
   /** Caches formatted settings by parameter object. */
@@ -109,7 +108,6 @@ export class Recorder implements Observer<unknown> {
     )
     this.traffic = new TrafficLog(lab, simulation)
     this.history = new SampleHistory(lab)
-    this.figures = createFigureHistory(lab)
     this.tracks = lab.tracks && new TrackRecorder(lab.tracks, simulation)
     this.moments = isSystem(lab) ? undefined : new MomentLog(lab, simulation)
     const experiment = runsDesign(lab) ? undefined : lab.play?.experiment
@@ -198,7 +196,6 @@ export class Recorder implements Observer<unknown> {
 
   #recordProbes(time: Millis): void {
     this.history.record(time, this.#simulation.world, this.#simulation.params)
-    this.figures?.record(time, this.#simulation.world, this.#simulation.params)
   }
 
   sampled(time: Millis): void {
@@ -239,7 +236,7 @@ export class Recorder implements Observer<unknown> {
     while ((this.actEvents.at(-1) ?? 0) > position.event) this.actEvents.pop()
     // A sample that was taken before an act of this instant still holds.
     const isSampled = this.#getActs()[this.actEvents.length - 1]?.at === position.time
-    for (const history of [this.history, this.figures]) history?.truncate(position.time, isSampled)
+    this.history.truncate(position.time, isSampled)
     this.tracks?.truncate(position)
     this.moments?.truncate(position.time)
     this.experiment?.truncate(position.time)

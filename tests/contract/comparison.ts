@@ -1,17 +1,18 @@
 import type { Millis } from '../../src/base/units.ts'
 import type { LabComparison } from '../../src/contract/comparison.ts'
-import { labOf } from '../../src/contract/derive.ts'
-import { type ComparisonRow, listComparisonRows, toCompared } from '../../src/contract/display/comparison-table.ts'
+import { type ComparisonRow, listComparisonRows } from '../../src/contract/display/comparison-table.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { figuresOf, readOutcome } from '../../src/contract/without.ts'
-import { readCaption } from '../../src/explain/caption.ts'
+import { samplePeriod } from '../../src/explain/comparison-samples.ts'
 import { loadComparison } from '../../src/labs/comparison-catalog.ts'
-import { explainComparison } from '../../src/scenario/comparison.ts'
+import { judgeComparison } from '../../src/scenario/comparison.ts'
+import { planPeriod } from '../../src/scenario/comparison-period.ts'
 import { listEpisodes } from '../../src/scenario/episodes.ts'
 import { resolveOtherRun } from '../../src/scenario/other-run.ts'
 import type { OtherRun, Scenario } from '../../src/scenario/scenario.ts'
 import { findGainExample } from '../../src/scenario/tune/gain-example.ts'
 import { planTuning } from '../../src/scenario/tune/plan.ts'
+import { finish } from '../explain/ask-beats.ts'
 import { drawRun, RUN_KINDS } from '../explain/beat-runs.ts'
 import { SEED } from '../sample.ts'
 import { playScenario } from './play-session.ts'
@@ -19,31 +20,14 @@ import type { ContractRule } from './rule.ts'
 import { startRun } from './running.ts'
 import { thorough } from './thorough.ts'
 
-/** Returns what the page shows of a comparison at a time, unless a run needs more than `maxEvents` to get there. */
-export function compareAt(
-  lab: AnyLab,
-  declared: LabComparison,
-  scenario: Scenario,
-  value: OtherRun,
-  time: Millis,
-  maxEvents = Infinity,
-) {
+/** Returns what the page shows of a comparison in a run that has been played to a time. */
+export function compareAt(lab: AnyLab, declared: LabComparison, scenario: Scenario, value: OtherRun, time: Millis) {
   const resolved = resolveOtherRun(lab, scenario, value, time, declared.removables)
-  const measured = [scenario, resolved.scenario].map((each) => {
-    const active = labOf(lab, each.params)
-    const run = startRun(active, each)
-    const [start, end] = [resolved.since, time].map((until) => {
-      run.advance({ time: until, event: maxEvents })
-      return readOutcome(lab.play!.without, run as never, undefined, readCaption(active, run))
-    })
-    const outcome = toCompared(resolved.lab, end!, resolved.since > 0 ? start!.figures : undefined)
-    return run.now < time ? undefined : { outcome, totals: end!.figures }
-  })
-  if (!measured[0] || !measured[1]) return undefined
-  const [{ outcome: own }, { outcome: other }] = measured
-  const account = explainComparison(resolved, declared, { scenario, position: { time }, outcome: own }, other)
-  const rows = listComparisonRows(resolved.lab, own, other, account.figures, resolved)
-  return { account, other, own, resolved, rows, totals: [measured[0].totals, measured[1].totals] }
+  const plan = planPeriod(resolved.lab, scenario, resolved, time)
+  const sampled = finish(samplePeriod(lab, { runs: [scenario, resolved.scenario], plan }))
+  const judged = judgeComparison({ scenario, resolved, declared }, sampled)
+  const { outcomes, verdict } = judged
+  return { ...judged, resolved, rows: listComparisonRows(judged.lab, ...outcomes, verdict.figures, resolved) }
 }
 
 const listNumbers = (text: string): readonly string[] => text.match(/\d[\d,]*(?:\.\d+)?(?<!,)/g) ?? []
@@ -74,14 +58,22 @@ export function listComparisons(
   ]
 }
 
-function* findTableFaults(lab: AnyLab, { account, other, own, resolved, rows }: Compared): Iterable<string> {
+function* findTableFaults({ lab, outcomes: [own, other], resolved, rows, verdict }: Compared): Iterable<string> {
   const { causes, gains } = lab.play!.without
   const figures = { ...figuresOf(lab.play!.without), ...causes }
   // Names, hints and a figure's own definition, as in "waited over 200 ms", quote settings and no results.
-  const definitions = account.figures.map((key) => figures[key]!.text)
-  const named = [resolved.name, own.name, own.hint, other.hint, ...Object.values(own.terms ?? {}), ...definitions]
-  for (const number of listUnshownNumbers(account.text, rows, named)) yield `${number} is in no cell`
-  for (const key of account.figures) if (!rows.some((row) => row.key === key)) yield `${key} has no row`
+  const definitions = verdict.figures.map((key) => figures[key]!.text)
+  const named = [
+    resolved.name,
+    resolved.ownName ?? '',
+    own.name,
+    own.hint,
+    other.hint,
+    ...Object.values(own.terms ?? {}),
+    ...definitions,
+  ]
+  for (const number of listUnshownNumbers(verdict.text, rows, named)) yield `${number} is in no cell`
+  for (const key of verdict.figures) if (!rows.some((row) => row.key === key)) yield `${key} has no row`
   for (const row of rows)
     if (!figures[row.key]!.unit && ![row.own, row.other].every((cell) => /^([\d,]+|–)$/.test(cell)))
       yield `${row.key} is ${row.own} and ${row.other}`
@@ -89,7 +81,14 @@ function* findTableFaults(lab: AnyLab, { account, other, own, resolved, rows }: 
   if (!rows.some(({ key }) => !(key in gains) || figures[key]!.isBenefit)) yield 'no row has the work or a cost'
 }
 
-type Compared = NonNullable<ReturnType<typeof compareAt>>
+type Compared = ReturnType<typeof compareAt>
+
+/** Whether a run gets to a time with few enough events for a quick test. */
+function isLight(lab: AnyLab, scenario: Scenario, time: Millis): boolean {
+  const run = startRun(lab, scenario)
+  run.advance({ time, event: MAX_EVENTS })
+  return run.now >= time
+}
 
 /** Rules on the table and the sentence of Play's comparison. */
 export const comparisonRules: readonly ContractRule[] = [
@@ -100,11 +99,12 @@ export const comparisonRules: readonly ContractRule[] = [
       for (let seed = SEED; seed < SEED + DRAWN_RUNS; seed += 1) {
         const { scenario, time } = drawRun(lab, seed, RUN_KINDS[seed % RUN_KINDS.length]!)
         for (const [run, other] of listComparisons(lab, scenario, time)) {
-          const compared = compareAt(lab, declared, run, other, time, MAX_EVENTS)
-          if (!compared) continue
-          const where = `in run ${seed}, ${compared.resolved.title}: “${compared.account.text}”`
-          for (const fault of findTableFaults(lab, compared)) yield `${where}, ${fault}`
-          for (const [key, total] of compared.totals.flatMap(Object.entries))
+          if (!isLight(lab, run, time)) continue
+          const compared = compareAt(lab, declared, run, other, time)
+          const last = compared.samples.at(-1)!
+          const where = `in run ${seed}, ${compared.resolved.title}: “${compared.verdict.text}”`
+          for (const fault of findTableFaults(compared)) yield `${where}, ${fault}`
+          for (const [key, total] of [last.own, last.other].flatMap(({ outcome }) => Object.entries(outcome.figures)))
             if (total <= -0.5) yield `${where}, ${key} is ${total}`
         }
       }
@@ -123,7 +123,7 @@ export const comparisonRules: readonly ContractRule[] = [
       )
       const compared =
         found && compareAt(lab, await loadComparison(lab.id), found.scenario, { kind: 'without' }, found.until)
-      if (compared?.account.kind !== 'helps') yield `the sentence is ${compared?.account.text}`
+      if (compared?.verdict.kind !== 'helps') yield `the sentence is ${compared?.verdict.text}`
       else if (!compared.rows.some(({ verdict }) => verdict === 'better')) yield 'no row is better'
     },
   },

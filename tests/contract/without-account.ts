@@ -1,3 +1,4 @@
+import { listComparisonRows } from '../../src/contract/display/comparison-table.ts'
 import type { ComparisonSummary } from '../../src/contract/display/comparison-text.ts'
 import { formatCell } from '../../src/contract/display/differences.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
@@ -24,13 +25,15 @@ const RANK_TOLERANCE = 1.25
 
 const withoutOf = (lab: AnyLab) => lab.play!.without as Without
 
-/** Lists the numbers that the text must contain for a figure, in its order. */
-function listExpectedNumbers(figure: Figure, own: number, other: number): readonly string[] {
-  const { isBenefit, isShortfall } = figure
-  const format = (value: number) => formatCell(figure, value)
-  const isMore = isShortfall ? own < other : own > other
-  if (isBenefit || isShortfall) return [`${format(Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`]
-  return other === 0 ? [format(own)] : [format(own), `instead of ${format(other)}`]
+/** Returns a pattern for what the text must say of a figure: both values, their gap, or its own value against none. */
+function toExpectedPattern(figure: Figure, own: number, other: number): string {
+  const [mine, theirs] = [own, other].map((value) => formatCell(figure, value))
+  const isMore = figure.isShortfall ? own < other : own > other
+  const gap = `${formatCell(figure, Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`
+  const patterns = [`${mine}\\b.*${mine === theirs ? 'in both runs' : `instead of ${theirs}`}`]
+  if (figure.isBenefit || figure.isShortfall) patterns.push(gap)
+  else if (other === 0) patterns.push(mine!)
+  return ` (${patterns.join('|')})\\b`
 }
 
 /** Measures each figure's difference in margins. It is positive where the first run is better. */
@@ -42,7 +45,7 @@ function measureAdvantages(figures: Readonly<Record<string, Figure>>, own: RunOu
   })
 }
 
-/** Checks that a sentence has the runs' figures, tells the largest difference, and tells both directions. */
+/** Checks that a sentence has the runs' figures, and tells both directions. The table has the largest difference. */
 function* findFalseFigures(
   lab: AnyLab,
   { figures: told, kind, text }: ComparisonSummary,
@@ -52,17 +55,19 @@ function* findFalseFigures(
   const { causes, gains, prices } = withoutOf(lab)
   const figures = figuresOf(withoutOf(lab))
   if (text.length > MAX_LENGTH || /[{}–]|-\d|NaN/.test(text)) yield `“${text}” is too long or malformed`
-  const expected = told.flatMap((key) =>
-    listExpectedNumbers(figures[key] ?? causes![key]!, own.figures[key]!, other.figures[key]!),
+  const expected = told.map((key) =>
+    toExpectedPattern(figures[key] ?? causes![key]!, own.figures[key]!, other.figures[key]!),
   )
-  if (!new RegExp(expected.map((number) => ` ${number}\\b`).join('.*')).test(text))
-    yield `“${text}” does not have ${expected.join(', ')}`
+  if (!new RegExp(expected.join('.*')).test(text)) yield `“${text}” does not have ${expected.join(', ')}`
   if (kind === 'off' || kind === 'pending') return
   const all = measureAdvantages({ ...gains, ...prices }, own, other)
   const toldOf = all.filter(({ key }) => told.includes(key))
-  const largestTold = Math.max(1, ...toldOf.map(({ advantage }) => Math.abs(advantage)))
+  const rows = listComparisonRows(lab, own, other, told).map(({ key }) => key)
+  const shown = measureAdvantages(figures, own, other).filter(({ key }) => rows.includes(key))
+  const largestShown = Math.max(1, ...shown.map(({ advantage }) => Math.abs(advantage)))
   for (const { advantage, figure, key } of all.filter((each) => !told.includes(each.key))) {
-    if (Math.abs(advantage) > RANK_TOLERANCE * largestTold) yield `“${text}” omits ${key}, which differs most`
+    if (!figure.countsAttempts && Math.abs(advantage) > RANK_TOLERANCE * largestShown)
+      yield `the table of “${text}” omits ${key}, which differs most`
     if (Math.abs(advantage) <= RANK_TOLERANCE) continue
     if (!toldOf.some((each) => each.advantage * advantage > 0))
       yield `“${text}” omits ${key}, which points the other way`
@@ -106,7 +111,6 @@ export function* findFalseAccount(
   const callers = compareCallers(lab, runs)
   if (callers !== 0 && !told.some(({ advantage, figure }) => !figure.isInternal && advantage * callers > 0))
     yield `“${text}” does not say that callers fared ${callers > 0 ? 'better' : 'worse'}`
-  if (text.includes('does worse') && !text.includes(', because ')) yield `“${text}” gives no reason`
   const request = findOpeningHint(lab)
   if (request !== '' && text.includes(request) && runs.every((run) => readCaption(lab, run).tone === 'failed'))
     yield `“${text}” asks for a fault while both runs are failing`

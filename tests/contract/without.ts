@@ -61,7 +61,7 @@ function* playBoth(lab: AnyLab, scenario: Scenario) {
     if (runs.some((run) => run.now < virtualTime(lab, second))) return
     const withIt = outcomeOf(lab, runs[0])
     const withoutIt = outcomeOf(lab, runs[1])
-    account = describeWithout(lab, withIt, withoutIt, account)
+    account = describeWithout(lab, withIt, withoutIt, { previous: account })
     yield { runs, withIt, withoutIt, account }
   }
 }

@@ -48,7 +48,6 @@ export const askLastBeat = (
     scenario,
     from: incident.from,
     to: Math.min(incident.to, time),
-    isOver: incident.isOver ?? false,
     harm: incident.harm,
   })
 

@@ -27,7 +27,7 @@ type Judge = (runs: Runs) => readonly [kind: ComparisonBeat['kind'], reason?: st
 const judgeLock: Judge = ({ own }) => {
   const { checkers, totals } = own.world as LockWorld
   if (checkers.unfenced.counts.staleWrite > 0) return ['gain']
-  return ['noGain', totals.falseExpiries > 0 ? 'had already sent its write' : 'No client has lost its lock']
+  return ['noGain', totals.falseExpiries > 0 ? 'had already sent its write' : 'No client lost its lock']
 }
 
 /** Quorums help if a second node makes itself leader without them. */
@@ -43,7 +43,7 @@ const RECONNECTION: Millis = 3000
 export const SITUATIONS: Readonly<Record<string, Judge>> = {
   'distributed-lock pause': judgeLock,
   'distributed-lock pauseRate': judgeLock,
-  'split-brain crash': judgeQuorums('there were never two leaders'),
+  'split-brain crash': judgeQuorums('no second leader was elected'),
   'split-brain loss': judgeQuorums('no second leader was elected'),
   'gossip partition'({ at, own, scenario }) {
     const { at: healed } = scenario.acts.at(-1)!
@@ -55,19 +55,19 @@ export const SITUATIONS: Readonly<Record<string, Judge>> = {
       run.advance({ time: run.now + 100, event: Infinity })
       if ([world, ...world.concurrent].some(crosses)) return ['gain']
     }
-    return ['noGain', 'died out without reaching the other side']
+    return ['noGain']
   },
   'hysteresis wild'({ at, scenario }) {
     const { at: injected } = scenario.acts[0]!
     const countChanges = (time: Millis): number => (at(time).world as SwitchingWorld).own.switch.changeCount
     // The switch returns at once if the reading after the outlier happens to be below the band.
     const hasReturned = countChanges(injected + 2 * CONTROL_PERIOD) - countChanges(injected - 1) === 2
-    return hasReturned ? ['noGain', 'only debouncing'] : ['harm', 'preserves an outlier’s mistake']
+    return hasReturned ? ['noGain'] : ['harm', 'preserves a wrong state']
   },
   'api-gateway flaky': ({ own }) =>
     (own.world as GatewayWorld).counts.failedAt.balancer > 0 ? ['harm', 'ejected every backend'] : ['gain'],
   'hierarchical-control loss': ({ own }) =>
-    (own.world as BudgetWorld).cutOff.handed > 0 ? ['harm', 'expire'] : ['noGain', 'No request met an expired lease'],
+    (own.world as BudgetWorld).cutOff.handed > 0 ? ['harm', 'expire'] : ['noGain'],
   'push-or-pull away'({ at, scenario }) {
     const { at: crash } = scenario.acts[0]!
     const run = at(crash)
@@ -75,8 +75,8 @@ export const SITUATIONS: Readonly<Record<string, Judge>> = {
     const { workers } = world().desired
     while (world().controllerDown) run.advance({ time: run.now + 10, event: Infinity })
     const { now: restart } = run
-    if (world().desired.workers === workers) return ['noGain', 'left no agent out of sync']
+    if (world().desired.workers === workers) return ['noGain']
     run.advance({ time: restart + RECONNECTION, event: Infinity })
-    return world().changedAt < restart ? ['gain'] : ['noGain', 'The next change came soon']
+    return world().changedAt < restart ? ['gain'] : ['noGain']
   },
 }

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { listComparisonRows, toCompared } from '../../src/contract/display/comparison-table.ts'
-import { describeChange } from '../../src/contract/display/comparison-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { type ComparingStep, nameStepSettings } from '../../src/course/model/step-titles.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
@@ -31,7 +30,13 @@ async function compare(link: string, other: OtherRun) {
 
 test.each<[string, OtherRun, string]>([
   ['circuit-breaker/play?acts=5000:kill', { kind: 'without' }, 'Without the breaker'],
-  ['circuit-breaker/play?acts=5000:kill', { kind: 'without', from: 5000 }, 'Without the breaker from 00:05.0'],
+  ['circuit-breaker/play?acts=5000:kill', { kind: 'without', from: 5000 }, 'Without the breaker'],
+  [
+    'rate-limiting/play?acts=5000:focus=slidingLog',
+    { kind: 'action', episode: 'focus 1' },
+    'Without the change of rate limiter to “Sliding window (log)”',
+  ],
+  ['cascading-timeouts/play?cancels=false', { kind: 'without' }, 'Without deadlines'],
   ['circuit-breaker/play?acts=5000:kill', { kind: 'action', episode: 'kill 1' }, 'Without “Backend down”'],
   [
     'circuit-breaker/play?acts=1000:kill;2000:heal;5000:kill',
@@ -66,7 +71,7 @@ test.each<[string, OtherRun, string, string, object?]>([
   [
     'distributed-lock/play?acts=2000:fencing=none',
     { kind: 'without', from: 2000 },
-    'Without fencing from 00:02.0',
+    'Without fencing',
     '2000:fencing=none',
   ],
   [
@@ -145,9 +150,19 @@ test('a lab that offers no way back restores Play’s values', () => {
 test.each([
   ['', 5000, 'the same settings', 'Your run'],
   ['&openWait=9000', 5000, 'recovery timeout at 5 s', 'Your run: recovery timeout at 9 s'],
-  ['&openWait=9000&acts=1000:openWait=5000', 5000, 'recovery timeout at 5 s', 'Your run'],
-  ['&acts=1000:openWait=9000;2000:openWait=5000', 5000, 'recovery timeout at 5 s', 'Your run'],
-  ['&acts=1000:openWait=5000', 1000, 'recovery timeout at 5 s', 'Your run'],
+  [
+    '&openWait=9000&acts=1000:openWait=5000',
+    5000,
+    'recovery timeout at 5 s',
+    'Your run: recovery timeout at 5 s from 00:01.0',
+  ],
+  [
+    '&acts=1000:openWait=9000;2000:openWait=5000',
+    5000,
+    'recovery timeout at 5 s',
+    'Your run: recovery timeout at 5 s from 00:02.0',
+  ],
+  ['&acts=1000:openWait=5000', 1000, 'recovery timeout at 5 s', 'Your run: recovery timeout at 5 s from 00:01.0'],
   ['&acts=1000:kill;2000:threads=3;6000:openWait=9000', 5000, 'the same settings', 'Your run'],
 ])(
   'beside a breaker with “%s” at %i ms, a run with the usual timeout is named after %s',
@@ -160,15 +175,6 @@ test.each([
     ])
   },
 )
-
-test.each<[OtherRun, string, number]>([
-  [{ kind: 'without', from: 2000 }, '', 0],
-  [{ kind: 'without', from: 2000 }, '?acts=3000:fencing=none', 3000],
-  [{ kind: 'action', episode: 'fencing 1' }, '?acts=3000:fencing=none', 3000],
-])('the totals of %o in a lock’s run “%s” count from %i ms', (other, query, since) => {
-  const { lab, scenario } = read(`distributed-lock/play${query}`)
-  expect(resolveOtherRun(lab, scenario, other, 9000).since).toBe(since)
-})
 
 test('a further mechanism is taken away alone, and is judged by its own gain', async () => {
   const { lab, scenario } = read('gossip/play')
@@ -199,8 +205,8 @@ test('a run without one action keeps the others, and a repair that they share', 
 
 test('a mechanism that was off from the start is restored, whatever the user changed since', async () => {
   const link = 'split-brain/play?votesNeeded=1&copiesNeeded=1&acts=1000:copiesNeeded=2&at=2000'
-  const { other, own } = await compare(link, { kind: 'restored' })
-  expect([own.isOff, other.isOff]).toEqual([true, false])
+  const { own, other } = (await compare(link, { kind: 'restored' })).samples.at(-1)!
+  expect([own.outcome.isOff, other.outcome.isOff]).toEqual([true, false])
 })
 
 test('the run without autoscaling does not start below the minimum', () => {
@@ -220,17 +226,6 @@ test.each([
 })
 
 const outcomeOf = (figures: Record<string, number>) => ({ name: '', hint: '', isOff: false, figures })
-
-test('since a change of strategy, a total is subtracted, a level stays, and a mean has no value', () => {
-  const now = outcomeOf({ succeeded: 1, served: 30.4, hungPods: 2, detection: 900 })
-  const { figures } = toCompared(labNamed('health-checks'), now, {
-    succeeded: 4,
-    served: 10,
-    hungPods: 2,
-    detection: 900,
-  })
-  expect(figures).toMatchObject({ succeeded: 0, served: 20, hungPods: 2, detection: NaN })
-})
 
 test('the table has the harm, the work and a cost, and marks only a clear difference', () => {
   const breaker = labNamed('circuit-breaker')
@@ -256,44 +251,33 @@ test.each<[string, Record<string, number | string>]>([
   const { lab, scenario, time } = read(link)
   const overrides = Object.fromEntries(Object.keys(idle).map((name) => [name, scenario.params[name]!]))
   const run = { ...scenario, params: { ...scenario.params, ...idle } }
-  const { other, own } = compareAt(lab, {}, run, { kind: 'settings', overrides }, time)!
-  expect(listComparisonRows(lab, own, other, []).map(({ verdict }) => verdict)).toContain('worse')
+  const { outcomes } = compareAt(lab, {}, run, { kind: 'settings', overrides }, time)
+  expect(listComparisonRows(lab, ...outcomes, []).map(({ verdict }) => verdict)).toContain('worse')
 })
 
 test('an action that changes little says that something else suffices', async () => {
   const link = 'circuit-breaker/play?acts=2000:kill;4000:connectionErrors=0.5&at=15000'
-  expect((await compare(link, { kind: 'action', episode: 'connectionErrors 1' })).account.text).toContain(
-    'something else',
+  expect((await compare(link, { kind: 'action', episode: 'connectionErrors 1' })).verdict.text).toContain(
+    'also occurs without it',
   )
   const alone = await compare('circuit-breaker/play?acts=2000:kill&at=15000', { kind: 'action', episode: 'kill 1' })
-  expect(alone.account.text).toMatch(/^With “Backend down”, \d+ callers waited for a timeout instead of 0.*\d\.$/)
-})
-
-test.each([
-  [22, 'With it, there is no clear difference so far. Possibly by chance, 22 users were affected instead of 17.'],
-  [20, 'With it, there is no clear difference so far.'],
-])('%d against 17 affected users is within chance, and reads “%s”', (hurt, text) => {
-  const lab = labNamed('deployment-controller')
-  const noisy = withFigures(lab, { gains: { hurt: { ...lab.play!.without.gains['hurt']!, margin: 4 } } })
-  const change = { name: 'it', leadsWithGain: false }
-  expect(describeChange(noisy, outcomeOf({ hurt }), outcomeOf({ hurt: 17 }), change).text).toBe(text)
+  expect(alone.verdict.text).toMatch(/^So far, with “Backend down”, \d+ callers waited for a timeout instead of 0\.$/)
 })
 
 test('a comparison of settings quotes the two runs on screen', async () => {
   const link = 'health-checks/play?readyReads=own&acts=8000:dbDown&at=16000'
-  const { account, rows } = await compare(link, { kind: 'settings', overrides: { readyReads: 'critical' } })
-  expect(account.text).toBe('With your run’s settings, 14 requests failed or were still waiting instead of 21.')
-  expect(rows.find(({ key }) => key === 'served')).toMatchObject({ own: '52', other: '45', difference: '7 more' })
+  const { verdict, rows } = await compare(link, { kind: 'settings', overrides: { readyReads: 'critical' } })
+  expect(verdict.text).toBe(
+    'So far, with readiness scope set to Process, 12 requests failed or were still waiting instead of 19.',
+  )
+  expect(rows.find(({ key }) => key === 'served')).toMatchObject({ difference: '7 more' })
 })
 
 test.each([
-  [
-    'distributed-lock/play?ttl=8000&workTime=10000&heartbeat=0&fencing=none&at=120000',
-    /rejected every write, because the work outlasts the TTL/,
-  ],
+  ['distributed-lock/play?ttl=8000&workTime=10000&heartbeat=0&fencing=none&at=120000', /rejected every write/],
   [
     'autoscaling/play?policy=hpa&minInstances=4&maxInstances=10&hpaCpu=0.8&acts=60000:rate=830&at=600000',
-    /^No request failed even with a fixed number/,
+    /0 requests failed in both runs|no clear gain/,
   ],
   [
     'api-gateway/play?backends=3&guard=none&tries=1&tryTimeout=60000&timeout=60000&acts=5000:backend2=silent&at=120000',
@@ -301,18 +285,18 @@ test.each([
   ],
   [
     'traffic-shaper/play?acts=1500:uploads=8;3100:mislabel;4900:room=1000;6600:scheduler=fqCodel;8300:repair&at=12000',
-    /^Since the switch, with “.*”, the calls were degraded/,
+    /^Since the change of strategy, .* the calls were degraded/,
   ],
   [
     'without-consensus/play?acts=3200:rate=10;6400:cut;10900:way=majority;15800:loss=0.3;20300:heal&at=31000',
-    /^Since the switch, /,
+    /^Since the change of strategy, /,
   ],
 ])('the last beat of %s is fair, and quotes the table', async (link, told) => {
   const { lab, scenario, time } = read(link)
-  const beat = await compareRuns(lab, { scenario, from: 0, to: time, isOver: true })
+  const beat = await compareRuns(lab, { scenario, from: 0, to: time })
   expect(beat.text).toMatch(told)
-  const { other, own, resolved } = await compare(link, beat.other)
-  const rows = listComparisonRows(lab, own, other, beat.figures)
+  const { lab: judging, outcomes, resolved } = await compare(link, beat.other)
+  const rows = listComparisonRows(judging, ...outcomes, beat.verdict.figures)
   expect([resolved.title, listUnshownNumbers(beat.text, rows, [resolved.name])]).toEqual([beat.title, []])
 })
 
@@ -361,14 +345,14 @@ test.each([
 })
 
 test.each([
-  [22_001, true],
+  [90_000, true],
   [5000, false],
 ])('at 22 s, a mechanism that goes at %i ms is still in both runs: %s', async (from, isLater) => {
-  const { account } = await compare('circuit-breaker/play?acts=5000:kill;14000:heal&at=22000', {
+  const { verdict } = await compare('circuit-breaker/play?acts=5000:kill;14000:heal&at=22000', {
     kind: 'without',
     from,
   })
-  expect(/keeps the breaker until .*, so both runs are the same so far/.test(account.text)).toBe(isLater)
+  expect(/keeps the breaker until .*, so both runs are the same so far/.test(verdict.text)).toBe(isLater)
 })
 
 test.each([
@@ -383,11 +367,11 @@ test.each([
 })
 
 test('a fault that only saves messages makes nothing better', async () => {
-  const { account, rows } = await compare('gossip/play?acts=5000:crash&at=40000', {
+  const { verdict, rows } = await compare('gossip/play?acts=5000:crash&at=40000', {
     kind: 'action',
     episode: 'crash 1',
   })
-  expect([account.kind, ...rows.map(({ verdict }) => verdict)]).toEqual(['same', undefined, undefined])
+  expect([verdict.kind, ...rows.map((row) => row.verdict)]).toEqual(['same', undefined, undefined])
 })
 
 test.each<[string, Record<string, unknown>, string[], [string, string]]>([
@@ -407,12 +391,7 @@ test.each<[string, Record<string, unknown>, string[], [string, string]]>([
   expect(texts).toEqual(named)
 })
 
-test('while gossip’s misses are not overdue, the sentence does not say that none occurred', async () => {
-  const { account } = await compare('gossip/play?acts=1180:crash;7970:partition&at=15500', { kind: 'without' })
-  expect(account.text).toContain('No message crosses a partition, but no rumor is overdue yet.')
-})
-
 test('the price of a quorum above a majority is not blamed on majorities alone', async () => {
-  const { account } = await compare('split-brain/play?votesNeeded=5&acts=2000:crash&at=9000', { kind: 'without' })
-  expect(account.text).toContain('A quorum is set above a majority')
+  const { verdict } = await compare('split-brain/play?votesNeeded=5&acts=2000:crash&at=9000', { kind: 'without' })
+  expect(verdict.text).toContain('A quorum is set above a majority')
 })

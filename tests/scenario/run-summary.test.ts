@@ -33,7 +33,7 @@ test.each<[PlannedAct[], ParamValues, string]>([
 test('a summary of a comparison says whose run it is, and names the compared setting first, with both values', () => {
   const played = { acts: [kill], params: { ...params, failuresToOpen: 2 } }
   expect(summarizeRun(lab, played, declared, { openWait: 30_000 }).replaceAll(/\s/g, ' ')).toContain(
-    '“Your run” began as the sender’s, with “Recovery timeout” at 5 s (other run: 30 s) and “Failures to open” at 2 calls.',
+    'The sender’s run began with “Recovery timeout” at 5 s (other run: 30 s) and “Failures to open” at 2 calls.',
   )
 })
 

@@ -41,7 +41,12 @@ describe('the sentence', () => {
   })
 
   test.each([
-    ['same', {}, {}, 'There is no clear gain yet. Take the backend down.'],
+    [
+      'same',
+      {},
+      {},
+      'With the breaker, there was no clear gain: 0 callers waited for a timeout in both runs. Take the backend down.',
+    ],
     [
       'helps',
       { timedOut: 12, succeeded: 45 },
@@ -52,14 +57,13 @@ describe('the sentence', () => {
       'costs',
       { rejected: 1 },
       {},
-      'With the breaker, 1 call was rejected. There is no clear gain yet. Take the backend down.',
+      'With the breaker, there was no clear gain. The price: 1 call was rejected. Take the backend down.',
     ],
     [
       'worse',
       { failed: 22, succeeded: 24, rejected: 39 },
       { failed: 35 },
-      'With the breaker, 22 calls failed at the backend instead of 35. ' +
-        'In return, 26 fewer calls succeeded, and 39 calls were rejected.',
+      'With the breaker, 22 calls failed at the backend instead of 35. In return, 26 fewer calls succeeded.',
     ],
     // No recorded cause accounts for the loss, so the sentence gives only its size.
     ['worse', { failed: 9, rejected: 0 }, {}, 'With the breaker, 9 calls failed at the backend instead of 0.'],
@@ -77,7 +81,7 @@ describe('the sentence', () => {
     const reported = describeWithout(health, short(70), short(100))
     expect(reported.kind).toBe('helps')
     expect(describeWithout(health, short(88), short(100)).kind).toBe('same')
-    expect(describeWithout(health, short(88), short(100), reported).kind).toBe('helps')
+    expect(describeWithout(health, short(88), short(100), { previous: reported }).kind).toBe('helps')
   })
 })
 
@@ -180,8 +184,7 @@ describe('the sentence agrees with the runs', () => {
       'circuit-breaker',
       [at(3000, { arrivalRate: 60 })],
       20_000,
-      'With the breaker, 97 more calls succeeded, and 104 calls failed at the backend instead of 928. ' +
-        'In return, 711 calls were rejected.',
+      'With the breaker, 160 calls succeeded instead of 63. In return, 711 calls were rejected.',
     ],
     [
       'rate-limiting',
@@ -189,18 +192,23 @@ describe('the sentence agrees with the runs', () => {
       14_000,
       'With the limiter, the backend received 12 calls in the last 3 s instead of 30. In return, 55 calls were rejected.',
     ],
-    ['distributed-lock', [at(3000, 'pause')], 6000, 'There is no clear gain yet.'],
+    [
+      'distributed-lock',
+      [at(3000, 'pause')],
+      6000,
+      'With fencing, there was no clear gain: the storage accepted 0 stale writes in both runs.',
+    ],
     [
       'health-checks',
       [at(5000, 'dbDown')],
       20_000,
-      'With health checks, 28 fewer requests were served, and 46 requests found no pod in rotation.',
+      'With health checks, 52 requests failed or were still waiting instead of 24, and 46 requests found no pod in rotation.',
     ],
     [
       'gossip',
       [at(3000, { rumorRate: 60 })],
       20_000,
-      'With gossip, the nodes sent 1,874 messages instead of 198. There is no clear gain yet. Raise the message loss.',
+      'With gossip, there was no clear gain. The price: the nodes sent 1,874 messages instead of 198. Raise the message loss.',
     ],
     [
       'split-brain',
@@ -218,24 +226,33 @@ describe('the sentence agrees with the runs', () => {
       'api-gateway',
       [at(4100, { flaky: 0.8 })],
       20_050,
-      'With breakers, retries and limits, 19 fewer legitimate requests succeeded, and ' +
-        '103 requests found every backend ejected. Also, the backends received 10 retries.',
+      'With breakers, retries and limits, 40 legitimate requests succeeded instead of 59, ' +
+        'and 103 requests found every backend ejected.',
     ],
     [
       'api-gateway',
       [at(4100, { flaky: 0.5 })],
       20_050,
-      'With breakers, retries and limits, 21 fewer legitimate requests succeeded, and ' +
-        '64 requests found every backend ejected. Also, the backends received 11 retries.',
+      'With breakers, retries and limits, 65 legitimate requests succeeded instead of 86, ' +
+        'and 64 requests found every backend ejected.',
     ],
-    ['traffic-shaper', [at(2000, 'mislabel')], 3000, 'There is no clear gain yet.'],
-    ['feedback-loops', [at(4100, { arrivalRate: 300 })], 15_000, 'There is no clear gain yet.'],
+    [
+      'traffic-shaper',
+      [at(2000, 'mislabel')],
+      3000,
+      'With priorities, there was no clear gain: the calls were degraded for 700 ms in both runs.',
+    ],
+    [
+      'feedback-loops',
+      [at(4100, { arrivalRate: 300 })],
+      15_000,
+      'With retries, there was no clear gain: 21 requests failed or were still waiting in both runs.',
+    ],
     [
       'hierarchical-control',
       [at(4100, 'cutAll')],
       12_000,
-      'The run with leased quotas does worse: 778 requests were rejected needlessly instead of 0, because ' +
-        'cut-off cells rejected 778 requests. Also, 96 control messages were sent.',
+      'With leased quotas, 778 requests were rejected needlessly instead of 0, because cut-off cells rejected 778 requests.',
     ],
     [
       'cascading-timeouts',

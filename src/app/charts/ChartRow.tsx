@@ -50,6 +50,8 @@ interface ChartRowProps extends RowThresholds {
   readonly at: Millis | undefined
   /** The user points at that time, so a result's legend gives its rates instead of the totals. */
   readonly isPointed: boolean
+  /** A table has the totals, and others at the cursor would seem to contradict it. */
+  readonly omitsTotals: boolean
   readonly overshoots: readonly TimeRange[]
   readonly scheduler: RedrawScheduler
   readonly hidden: ReadonlySet<string>
@@ -167,27 +169,29 @@ interface LegendProps extends ChartRowProps {
 }
 
 function Legend(props: LegendProps) {
-  const { lab, row, shown, layout, isLive, isPointed, hidden, values, totals, factor } = props
+  const { lab, row, shown, layout, isLive, isPointed, omitsTotals, hidden, values, totals, factor } = props
   const live = useDisplayedValues(({ frame }) => (isLive ? readSeries(lab, row, frame?.readings) : undefined))
   const current = live ?? props.current
   const { chart } = row
   const styles = useMemo(() => seriesStyles(chart), [chart])
   const hasTotals = showsTotals(lab, row)
+  const showsRates = isPointed || omitsTotals
+  const format = (value: number): string => (row.isGain && !isPointed ? '' : formatLegendValue(value, factor))
   const widths = layout.entries.slice(hasTotals ? 1 : 0)
   const read = (probe: string, index: number): number => {
     if (lab.probes[probe]?.kind !== 'count') return current?.[index] ?? values[index]!
-    return hasTotals && !isPointed ? Math.round(current?.[index] ?? totals?.[probe] ?? 0) : values[index]!
+    return hasTotals && !showsRates ? Math.round(current?.[index] ?? totals?.[probe] ?? 0) : values[index]!
   }
   return (
     <>
       {hasTotals && (
         <p className="chart-lead" style={{ width: LEAD_WIDTH }}>
-          {isPointed ? 'per s' : 'total'}
+          {showsRates ? 'per s' : 'total'}
         </p>
       )}
       {shown.own.map((series, place) => {
         const index = chart.series.findIndex(({ probe }) => probe === series.probe)
-        const value = formatLegendValue(read(series.probe, index), factor)
+        const value = format(read(series.probe, index))
         return (
           <LegendEntry
             key={series.probe}
@@ -205,7 +209,7 @@ function Legend(props: LegendProps) {
           kind="lines"
           series={shown.other}
           style={otherRunStyle(chart)}
-          value={formatLegendValue(values.at(-1)!, factor)}
+          value={format(values.at(-1)!)}
           width={widths.at(-1)}
         />
       )}

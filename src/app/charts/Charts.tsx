@@ -93,6 +93,7 @@ export default function Charts(props: ChartsProps) {
         at={at}
         overshoots={overshoots}
         isPointed={cursor !== undefined}
+        omitsTotals={props.beside?.hasTable === true}
         scheduler={scheduler}
         hidden={hidden[row.key] ?? NONE}
       />
@@ -203,7 +204,16 @@ function Pointer(props: ChartsProps & { readonly timeline: Timeline }) {
       {...handlers}
       onKeyDown={(event) => speech.jump(event) || handlers.onKeyDown(event)}
     >
-      <Cursor width={width} height={axis - top} view={view} position={position} end={end} cursor={cursor} drag={drag} />
+      {/* A comparison's chart tells its whole period, so nothing of it is dimmed. */}
+      <Cursor
+        width={width}
+        height={axis - top}
+        view={view}
+        position={position}
+        end={props.gain ? position : end}
+        cursor={cursor}
+        drag={drag}
+      />
     </div>
   )
 }

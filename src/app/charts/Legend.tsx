@@ -32,7 +32,8 @@ export const LegendEntry = memoByValue(function LegendEntry({
       title={series.theory === undefined ? undefined : `${series.label}, ${series.theory}`}
     >
       <LegendSwatch kind={series.isStacked ? 'bars' : kind} series={series} seriesStyle={style} />
-      <span className="chart-series-label">{series.label}</span>
+      {/* Without the colon, "a capacity of 100" and its value would read as "100 100". */}
+      <span className="chart-series-label">{series.label + (value && /\d$/.test(series.label) ? ':' : '')}</span>
       <span className="chart-value" translate="no" aria-hidden={playing}>
         {isOff ? 'off' : value}
       </span>

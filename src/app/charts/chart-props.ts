@@ -5,6 +5,7 @@ import type { ParamValues } from '../../contract/param.ts'
 import type { Machine } from '../../machine/machine.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { FrameDetail, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
+import type { GainChart } from '../state/session/other-run.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 import type { Band } from './bands.ts'
 import type { RowSelection } from './rows.ts'
@@ -14,9 +15,8 @@ export interface ComparedRun {
   readonly params: ParamValues
   readonly samples: Samples | undefined
   readonly tracks?: FrameDetail['tracks']
-  readonly figures?: FrameDetail['figures']
-  /** For the run without the mechanism: the key of the figure to chart as the gain. */
-  readonly gain?: string | undefined
+  /** A table beside the charts has the totals of one period, so legends give none. */
+  readonly hasTable?: boolean | undefined
   /** With a name, such as "without", the timeline also draws that run. */
   readonly name?: string | undefined
 }
@@ -53,6 +53,8 @@ export interface ChartsProps {
   /** Legends read those values from the displayed run, so that they agree with its picture while the plots lag. */
   readonly isLive?: boolean
   readonly beside?: ComparedRun | undefined
+  /** What the selection `gain` draws. */
+  readonly gain?: GainChart | undefined
   /** States of the built-in machine that the user's design replaces, from a separate run. */
   readonly reference?: StateHistory | undefined
   /** The user's goals, drawn as threshold lines. */

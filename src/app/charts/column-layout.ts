@@ -99,13 +99,11 @@ function layoutHeader({ entries, notes, titleWidth }: RowNeeds, width: number) {
 }
 
 /** Where not all rows fit, those of the lowest rank are left out, starting at the bottom. */
-const RANKS = { subject: 9, gain: 8, main: 7, result: 6, apart: 5, response: 4, signal: 3, further: 2, strip: 1 }
+const RANKS = { subject: 8, main: 7, result: 6, apart: 5, response: 4, signal: 3, further: 2, strip: 1 }
 
 function rankOf({ isApart, row }: RowNeeds, all: readonly RowNeeds[]): number {
   if (row.isSubject) return RANKS.subject
-  if (row.key === 'gain') return RANKS.gain
   if (row.isMain) return RANKS.main
-  if (row.isGain) return RANKS.result
   if (isApart) return all.some(({ hasStateChange }) => hasStateChange) ? RANKS.further : RANKS.apart
   const leadsRole = row.role !== undefined && all.find((other) => other.row.role === row.role)?.row.key === row.key
   const isSecondResult = row.role === 'result' && row.source === 'first'

@@ -40,14 +40,10 @@ function mergeSamples(all: Samples, some: Samples): Samples {
 }
 
 /** The samples of each source. The first algorithm's have only the probes that differ, and get the others from this run. */
-export const samplesBySource = (
-  detail: FrameDetail | undefined,
-  other: Samples | undefined,
-  otherFigures?: Samples,
-): SourceSamples => ({
-  own: otherFigures && detail?.figures ? mergeSamples(detail.samples, detail.figures) : detail?.samples,
+export const samplesBySource = (detail: FrameDetail | undefined, other: Samples | undefined): SourceSamples => ({
+  own: detail?.samples,
   first: detail?.firstSamples ? mergeSamples(detail.samples, detail.firstSamples) : detail?.samples,
-  other: other && otherFigures ? mergeSamples(other, otherFigures) : other,
+  other,
 })
 
 export type SourceSamples = Readonly<Record<RowSource, Samples | undefined>>

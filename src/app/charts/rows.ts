@@ -1,6 +1,6 @@
 import type { Chart } from '../../contract/chart.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
-import { isTabInactive, listGainCharts } from '../../contract/display/layout.ts'
+import { isTabInactive } from '../../contract/display/layout.ts'
 import { formatScope } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { defaults, getParam, type ParamValues } from '../../contract/param.ts'
@@ -29,7 +29,7 @@ interface CommonRow {
   readonly role?: RowRole | undefined
   readonly isMain?: boolean | undefined
   readonly isDetail?: boolean | undefined
-  /** It draws what Without's sentence calls the gain. */
+  /** It draws the first figure of a comparison's verdict. */
   readonly isGain?: boolean
   /** A walkthrough points at it. */
   readonly isSubject?: boolean
@@ -62,10 +62,8 @@ export interface RowContext {
   readonly opening?: ParamValues | undefined
   /** The other run of a comparison. One without a name has a timeline of its own. */
   readonly other?: { readonly params: ParamValues; readonly name?: string | undefined } | undefined
-  /** The key of the figure that the mechanism gains, while the other run is the one without it. */
-  readonly gain?: string | undefined
-  /** The key of the row that a walkthrough points at. */
-  readonly subject?: string | undefined
+  /** The chart of a comparison's verdict, and the name of the other run's line. */
+  readonly gain?: { readonly chart: Chart; readonly otherName: string } | undefined
   /** The selected part of a system. */
   readonly scope?: string | undefined
   /** The built-in mechanism runs beside a user's design. */
@@ -197,44 +195,17 @@ function withOtherRun(rows: readonly TimelineRow[], { other, params }: RowContex
   })
 }
 
-/** The rows that draw a gain for the runs with and without the mechanism. */
-function listGainRows(lab: AnyLab, gain: string, peerName = 'without'): readonly QuantityRow[] {
-  const common = { kind: 'chart', role: 'result', source: 'own', peer: 'other', peerName } as const
-  return listGainCharts(lab, gain).map((chart) => ({
-    ...common,
-    id: chart.key,
-    key: chart.key,
-    title: chart.title,
-    chart: peerName === 'without' ? chart : { ...chart, series: [{ ...chart.series[0]!, label: 'your run' }] },
-    isGain: true,
-  }))
-}
-
-/**
- * Adds the gain below the rows that tell the run. In the narrow timeline it takes the place of the signal and, where a
- * walkthrough points at it, of the response too.
- */
-function withGain(
-  lab: AnyLab,
-  rows: readonly TimelineRow[],
-  selection: RowSelection,
-  { gain, other, subject }: RowContext,
-): readonly TimelineRow[] {
-  if (gain === undefined || selection === 'main' || typeof selection !== 'string') return rows
-  const stays = ({ isMain, role }: TimelineRow): boolean =>
-    selection === 'all' || isMain || role === 'result' || (role === 'response' && subject !== 'gain')
-  const kept = rows.filter(stays)
-  return kept.toSpliced(
-    kept.findLastIndex(({ role }) => role !== undefined) + 1,
-    0,
-    ...listGainRows(lab, gain, other?.name),
-  )
+/** The row that draws the verdict's figure for both runs. */
+function listGainRows({ gain }: RowContext): readonly QuantityRow[] {
+  if (!gain) return []
+  const { chart, otherName: peerName } = gain
+  const row = { id: chart.key, key: chart.key, title: chart.title, chart, peerName, isGain: true }
+  return [{ ...row, kind: 'chart', role: 'result', source: 'own', peer: 'other' }]
 }
 
 function selectRows(lab: AnyLab, selection: RowSelection, context: RowContext): readonly TimelineRow[] {
   const resolve = (key: string) => resolveRow(lab, context.params, key)
   if (typeof selection !== 'string') return [STATE_ROW, ...selection].flatMap(resolve)
-  if (selection === 'gain') return []
   const story = listStoryRows(lab, context)
   if (selection === 'story') return story.filter(({ isDetail }) => !isDetail)
   if (selection === 'main') return story.filter(({ isMain }) => isMain)
@@ -247,11 +218,12 @@ function selectRows(lab: AnyLab, selection: RowSelection, context: RowContext): 
 
 /** Lists the rows of a timeline from the top. */
 export function listTimelineRows(lab: AnyLab, selection: RowSelection, context: RowContext): readonly TimelineRow[] {
+  if (selection === 'gain') return listGainRows(context)
   const selected = selectRows(lab, selection, context).map((row, index, all) =>
     all.findIndex(({ id }) => id === row.id) === index ? row : { ...row, id: `${row.key}-${index}` },
   )
   const rows = context.other
-    ? withGain(lab, withOtherRun(selected, context), selection, context)
+    ? withOtherRun(selected, context)
     : selected.flatMap((row) => withFirstAlgorithm(lab, context, row))
   return rows.flatMap((row): readonly TimelineRow[] =>
     row.kind === 'state' && context.hasReference

@@ -20,13 +20,11 @@ const byChartRow = <Value>(
  * drag renders the rows between their scheduled redraws.
  */
 export function useTimeline(props: ChartsProps) {
-  const { beside, detail, firstScreen, height, notes, overflows, width } = props
+  const { beside, detail, firstScreen, gain, height, notes, overflows, width } = props
   const currentRows = useRows(props)
   const rows = useBeforeDrag(currentRows) ?? currentRows
-  const samples = useMemo(
-    () => samplesBySource(detail, beside?.samples, beside?.figures),
-    [detail, beside?.samples, beside?.figures],
-  )
+  const ofRuns = useMemo(() => samplesBySource(detail, beside?.samples), [detail, beside?.samples])
+  const samples = useMemo(() => gain && { own: gain.own, first: gain.own, other: gain.other }, [gain]) ?? ofRuns
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other props that these read change with the rows or the samples
   const measured = useMemo(() => {
     const shown = byChartRow(rows, (row) => selectRowSeries(props, row, samples))
@@ -50,6 +48,7 @@ function useRows({
   params,
   scenario,
   beside,
+  gain,
   scope,
   reference,
   subject,
@@ -60,8 +59,7 @@ function useRows({
     params,
     opening: scenario?.params,
     other: beside && { params: beside.params, name: beside.name },
-    gain: beside?.gain,
-    subject,
+    gain: gain && { chart: gain.chart, otherName: gain.otherName },
     scope,
     hasReference: reference !== undefined,
     followsNode: followed >= 0 && lab.perNode !== undefined,

@@ -1,14 +1,15 @@
 // The table of a comparison, from the figures that a lab declares.
 import type { AnyLab } from '../lab.ts'
 import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
-import { formatCell, formatGap, listDifferences } from './differences.ts'
+import { listClearDifferences } from './comparison-text.ts'
+import { findLargest, formatCell, formatGap } from './differences.ts'
 
 export interface ComparisonRow {
   readonly key: string
   readonly label: string
   readonly own: string
   readonly other: string
-  /** How the user's run differs: "30 fewer", "2 s longer" or "same". */
+  /** How the first run differs: "30 fewer", "2 s longer" or "same". */
   readonly difference: string
   /** Absent if the difference is within chance. */
   readonly verdict?: 'better' | 'worse'
@@ -22,23 +23,38 @@ interface RowOptions {
 
 const NO_VALUE = '–'
 
-/** Returns a figure's value for the time after it had the value `start`, or NaN if that cannot be told. */
-function countSince(figure: Figure, value: number, start: number): number {
+/**
+ * Returns a figure's value for the time after it had the value `start`, or NaN if that cannot be told. A healthy start
+ * sets no peak that matters, but an earlier strategy can, so after a switch only a peak that has risen counts.
+ */
+export function countSince(figure: Figure, value: number, start: number, isSinceSwitch: boolean): number {
   if (figure.isMomentary || figure.isLevel) return value
-  if (figure.isPeak || figure.isStatistic || figure.isOfLatest) return NaN
+  if (figure.isPeak) return !isSinceSwitch || value > start ? value : NaN
+  if (figure.isStatistic || figure.isOfLatest) return isSinceSwitch ? NaN : value
   // Work that was pending at the start and has succeeded since is no negative harm.
   return Math.max(0, value - (start || 0))
 }
 
 /** Returns an outcome as a comparison quotes it: in whole counts, and only since the figures of `start`, if any. */
-export function toCompared(lab: AnyLab, outcome: RunOutcome, start?: RunOutcome['figures']): RunOutcome {
-  const without = lab.play!.without as Without
+export function toCompared(
+  lab: AnyLab,
+  outcome: RunOutcome,
+  start?: RunOutcome['figures'],
+  isSinceSwitch = false,
+): RunOutcome {
+  const without = lab.play!.without
   const figures = Object.entries({ ...figuresOf(without), ...without.causes }).map(([key, figure]) => {
     const total = outcome.figures[key] ?? NaN
-    const value = start ? countSince(figure, total, start[key] ?? 0) : total
+    const value = start ? countSince(figure, total, start[key] ?? 0, isSinceSwitch) : total
     return [key, figure.unit ? value : Math.max(0, Math.round(value))]
   })
   return { ...outcome, figures: Object.fromEntries(figures) }
+}
+
+/** "12", "2.5 s", or "over 25 s" for a duration that is still running. */
+function formatRunCell(key: string, figure: Figure, { figures, unfinished }: RunOutcome): string {
+  const value = figures[key] ?? NaN
+  return Number.isNaN(value) ? NO_VALUE : `${unfinished?.includes(key) ? 'over ' : ''}${formatCell(figure, value)}`
 }
 
 function describeGap(figure: Figure, own: number, other: number): string {
@@ -49,8 +65,8 @@ function describeGap(figure: Figure, own: number, other: number): string {
 }
 
 /**
- * Lists the rows for two outcomes from `toCompared`: the harm, the useful work, a cost, and the figures in `quoted`.
- * The work or the cost exposes a run that avoids harm by doing nothing.
+ * Lists the rows for two outcomes from `toCompared`: the harm, the useful work, a cost, the largest difference, and the
+ * figures in `quoted`. The work or the cost exposes a run that avoids harm by doing nothing.
  */
 export function listComparisonRows(
   lab: AnyLab,
@@ -59,7 +75,8 @@ export function listComparisonRows(
   quoted: readonly string[],
   { isFault = false, showsAll = false }: RowOptions = {},
 ): readonly ComparisonRow[] {
-  const { causes, effects, gains, prices } = lab.play!.without as Without
+  const without = lab.play!.without
+  const { causes, effects, gains, prices } = without
   const figures: Without['gains'] = { ...gains, ...prices, ...effects, ...causes }
   const valuesOf = (key: string): readonly number[] => [own.figures[key]!, other.figures[key]!]
   const applying = Object.keys(figures).filter((key) => !valuesOf(key).every(Number.isNaN))
@@ -69,26 +86,32 @@ export function listComparisonRows(
     (key) => !(key in gains) && !causes?.[key] && !figures[key]!.isBenefit && !figures[key]!.isMomentary,
   )
   const findFirstCounted = (keys: readonly string[]) => keys.find((key) => valuesOf(key).some(Boolean)) ?? keys[0]
+  // More attempts are no gain, and neither is the work that a fault prevents.
+  const clear = listClearDifferences(without, own, other).filter(
+    ({ figure, isBetter }) => !figure.countsAttempts && !(isFault && isBetter),
+  )
   const shown = [
     findFirstCounted(harms),
     applying.find(isWork),
     findFirstCounted(costs),
+    findLargest(clear.filter(({ key }) => !causes?.[key]))?.key,
     ...quoted,
     ...applying.filter((key) => showsAll && !causes?.[key]),
   ]
-  const clear = listDifferences(figures, [own], [other]).filter(({ isBetter }) => !(isFault && isBetter))
-  return applying
-    .filter((key) => shown.includes(key))
-    .map((key) => {
-      const figure = figures[key]!
-      const [first = '', second = ''] = valuesOf(key).map((value) =>
-        Number.isNaN(value) ? NO_VALUE : formatCell(figure, value),
-      )
-      const { definedBy = '', label } = figure
-      const row = { key, label, own: first, other: second }
-      if (own.terms?.[definedBy] !== other.terms?.[definedBy]) return { ...row, difference: NO_VALUE }
+  return Object.entries(figures)
+    .filter(([key]) => applying.includes(key) && shown.includes(key))
+    .map(([key, figure]): ComparisonRow => {
+      const row = {
+        key,
+        label: figure.label,
+        own: formatRunCell(key, figure, own),
+        other: formatRunCell(key, figure, other),
+      }
       const found = clear.find((each) => each.key === key)
+      const isDefinedAlike = own.terms?.[figure.definedBy ?? ''] === other.terms?.[figure.definedBy ?? '']
+      const isUnfinished = [own, other].some(({ unfinished }) => unfinished?.includes(key))
+      if (!isDefinedAlike || (isUnfinished && !found)) return { ...row, difference: NO_VALUE }
       const difference = describeGap(figure, own.figures[key]!, other.figures[key]!)
-      return { ...row, difference, ...(found && { verdict: found.isBetter ? 'better' : 'worse' }) } as ComparisonRow
+      return { ...row, difference, ...(found && { verdict: found.isBetter ? 'better' : 'worse' }) }
     })
 }

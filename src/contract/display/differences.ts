@@ -22,11 +22,11 @@ export interface Difference {
 
 /** The differences that a sentence tells. */
 export interface Selection {
-  /** The main difference, then at most one more that favours the same run. */
-  readonly leading: readonly Difference[]
+  readonly lead: Difference
   /** The recorded cause of the lead, if the lead is a loss. */
   readonly cause: Difference | undefined
-  readonly opposite: readonly Difference[]
+  /** The most important difference that favours the other run. */
+  readonly opposite: Difference | undefined
 }
 
 /** A difference that the previous sentence reported stays until it falls below this part of its margin. */
@@ -118,7 +118,7 @@ export function listDifferences(
 }
 
 /** Returns the first of the largest. */
-const findLargest = (differences: readonly Difference[]): Difference | undefined =>
+export const findLargest = (differences: readonly Difference[]): Difference | undefined =>
   differences.toSorted((a, b) => b.size - a.size)[0]
 
 /** Replaces each difference by the largest of its topic that points the same way. */
@@ -135,25 +135,18 @@ function findCause(loss: Difference, candidates: readonly Difference[]): Differe
   return loss.isBetter ? undefined : candidates.filter(explains).sort((a, b) => b.gap - a.gap)[0]
 }
 
-/**
- * Selects the most important difference in each direction, starting with the better one if `leadsBetter`. A third is
- * added if it is larger than the first of its direction, so that the largest of all is always told. A figure of
- * callers with the same two values most likely counts the same events, and is left out.
- */
+/** Whether the run that looks better has yet to finish the duration, which may still become the longer one. */
+export const isPremature = ({ isBetter, key }: Difference, own: RunOutcome, other: RunOutcome): boolean =>
+  (isBetter ? own : other).unfinished?.includes(key) === true
+
+/** Selects the most important difference in each direction. The better one leads if `leadsBetter` and there is one. */
 export function selectDifferences(
   differences: readonly Difference[],
   leadsBetter: boolean,
   causes: readonly Difference[] = [],
-): Selection {
-  const leading = mergeTopics(differences.filter(({ isBetter }) => isBetter === leadsBetter))
-  const opposite = mergeTopics(differences.filter(({ isBetter }) => isBetter !== leadsBetter))
-  const cause = leading[0] && findCause(leading[0], causes)
-  const addsTo = (first: Difference, each: Difference): boolean =>
-    each.size > first.size && (each.figure.isInternal === true || each.own !== first.own || each.other !== first.other)
-  const larger = [leading, opposite].flatMap((side) => side.filter((each) => addsTo(side[0]!, each)))
-  const third = findLargest(larger)
-  // A cause takes the place of the third clause, unless that is the largest difference.
-  const hasRoom = !cause || (third?.key !== cause.key && third === findLargest(differences))
-  const isTold = (each: Difference, index: number): boolean => index === 0 || (hasRoom && each === third)
-  return { leading: leading.filter(isTold), cause, opposite: opposite.filter(isTold) }
+): Selection | undefined {
+  const [lead, opposite] = [leadsBetter, !leadsBetter].flatMap((side) =>
+    mergeTopics(differences.filter(({ isBetter }) => isBetter === side)).slice(0, 1),
+  )
+  return lead && { lead, cause: findCause(lead, causes), opposite }
 }

@@ -1,10 +1,7 @@
 import type { Machine } from '../../machine/machine.ts'
-import type { Chart } from '../chart.ts'
-import { lines, series } from '../declare.ts'
 import { DESIGN } from '../design/design-slot.ts'
 import { type AnyLab, getDiagram, type Highlight } from '../lab.ts'
 import { getParam, type ParamValue, type ParamValues } from '../param.ts'
-import { listChartedFigures } from '../without.ts'
 
 /** The key of the Code tab. */
 export const CODE = 'code'
@@ -109,16 +106,3 @@ export function findTabDiagram(
 /** Returns the keys of the main settings for these parameter values. */
 export const listMainSettings = ({ layout: { mainSettings } }: AnyLab, values: ParamValues): readonly string[] =>
   typeof mainSettings === 'function' ? mainSettings(values) : mainSettings
-
-/** Returns the charts of one of Without's gains: its figure, and the lab's gauge if it has one. */
-export function listGainCharts({ play }: AnyLab, gain: string): readonly Chart[] {
-  const figures = play ? listChartedFigures(play.without) : {}
-  return Object.entries({ gain, gauge: 'gauge' }).flatMap(([key, name]) => {
-    const probe = `without.${name}`
-    if (!figures[probe]) return []
-    const { label, unit } = figures[probe]
-    return lines(key, label, unit ? 's' : '', 'Nothing to compare yet.', [series(probe, 'with')], {
-      floor: unit ? 100 : 2,
-    })
-  })
-}

@@ -25,19 +25,14 @@ export const comparison: LabComparison<typeof params> = {
     return PURPOSES[on[0] ?? 'breakers']
   },
   explainHarm(evidence) {
-    if (ejectedAll(evidence)) return 'Breakers route around a broken backend, but here they ejected every backend.'
-    return (
-      countLimited(evidence) > 0 &&
-      'Rate limits are meant for abusive clients, but they also rejected legitimate users.'
-    )
+    if (ejectedAll(evidence)) return ['The breakers ejected every backend.', 'noBackend']
+    return countLimited(evidence) > 0 && ['The rate limits also rejected legitimate users.', 'limitedUsers']
   },
-  explainNoGain({ other, own }) {
-    if (own['retries']! > 0 && own['failedAtBackend']! > own['served']!)
-      return 'Most requests failed at the backends, so retries found no better backend to use.'
-    return (
-      other['abusive']! > 2 * own['abusive']! &&
-      other['failedAtBackend']! < NEGLIGIBLE_SHARE * other['served']! &&
-      'The limit stopped the flood, but even without it, the backends failed few requests.'
-    )
-  },
+  explainNoGain: ({ other, own }) =>
+    other['abusive']! > 2 * own['abusive']! &&
+    other['failedAtBackend']! < NEGLIGIBLE_SHARE * other['served']! && [
+      'The limit stopped the flood, but the backends coped without it.',
+      'abusive',
+      'failedAtBackend',
+    ],
 }

@@ -7,7 +7,11 @@ import type { params } from './params/index.ts'
 
 /** The same call chain when every service works on a call until it ends, whether or not its caller still waits. */
 export const without = defineWithout<typeof params, ChainWorld>({
-  name: 'deadlines and cancellation',
+  name(values) {
+    const { begins, cancels } = resolveCallSettings(values)
+    const hasDeadlines = begins !== 'anything'
+    return hasDeadlines === cancels ? 'deadlines and cancellation' : cancels ? 'cancellation' : 'deadlines'
+  },
   set: { rules: 'own', begins: 'anything', cancels: false, passesDeadline: false },
   isOff(values) {
     const { begins, cancels } = resolveCallSettings(values)

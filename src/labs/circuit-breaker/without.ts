@@ -1,7 +1,6 @@
 import { formatCount } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import { minCallsToTrip } from '../../engines/circuit-breaker/policy.ts'
-import { findLongestWait } from '../../kits/overdue.ts'
 import { breakerConfigOf } from './model/config.ts'
 import type { BreakerWorld } from './model/world.ts'
 import { overdue } from './overdue.ts'
@@ -41,7 +40,6 @@ export const without = defineWithout<typeof params, BreakerWorld>({
       read: ({ totals }) => totals.failed,
     },
   },
-  gauge: { label: 'Longest current wait', unit: 'ms', read: ({ requests }, _, now) => findLongestWait(requests, now) },
   prices: {
     succeeded: {
       label: 'Successful calls',

@@ -2,8 +2,8 @@ import type { Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import { hasTokens } from './model/config.ts'
 import { NEVER } from './model/counters.ts'
-import { findOrphanedTtl, maxOrphanedLockTime } from './model/faults.ts'
-import { type LockWorld, recordsRequestedTtl } from './model/world.ts'
+import { maxOrphanedLockTime } from './model/faults.ts'
+import type { LockWorld } from './model/world.ts'
 import type { LockParams, params } from './params/index.ts'
 
 const noGainReason = ({ guard, service }: LockParams): string =>
@@ -33,6 +33,7 @@ export const without = defineWithout<typeof params, LockWorld>({
   offReason: (values) => (hasTokens(values) ? '' : 'Redlock issues no fencing tokens.'),
   hint,
   noGainReason,
+  hasLatentFault: ({ actors }, now) => actors.some(({ pausedUntil }) => now < pausedUntil),
   gains: {
     stale: {
       label: 'Stale writes accepted',
@@ -85,13 +86,6 @@ export const without = defineWithout<typeof params, LockWorld>({
       label: 'Rejected writes',
       text: '{n} {write was|writes were} rejected',
       read: ({ totals }) => totals.rejected,
-    },
-    crashTtl: {
-      label: 'TTL of a crashed holder',
-      isLevel: true,
-      text: 'a crashed holder’s lock had a TTL of {n}',
-      read: (world) => (recordsRequestedTtl(world) ? findOrphanedTtl(world) : NaN),
-      unit: 'ms',
     },
     pausesAfterWrite: {
       label: 'Pauses after the last write',

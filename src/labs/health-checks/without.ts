@@ -1,6 +1,6 @@
 import { defineWithout, successFigures } from '../../contract/without.ts'
 import { getMaxDetectionTime, measureHungTime } from './model/rotation.ts'
-import { type HealthWorld, HUNG, NOT_FAULTY } from './model/world.ts'
+import { type HealthWorld, NOT_FAULTY } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 /** The same pods when nothing takes one out of rotation or restarts one that is running. */
@@ -60,12 +60,6 @@ export const without = defineWithout<typeof params, HealthWorld>({
     },
   },
   causes: {
-    hungPods: {
-      label: 'Hung pods',
-      isLevel: true,
-      text: '{n} {pod is|pods are} hung',
-      read: ({ replicas }) => replicas.filter(({ fault }) => fault === HUNG).length,
-    },
     noPod: {
       label: 'Requests with no pod in rotation',
       text: '{n} {request|requests} found no pod in rotation',

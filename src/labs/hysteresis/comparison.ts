@@ -19,15 +19,7 @@ export const comparison: LabComparison<typeof params> = {
     const isFarLonger = own['wrong']! > FAR_LONGER * usual
     // Some delay is the usual price of following a real change, but after an outlier there was none to follow.
     // A switch that an outlier left stuck also changes less often, which is no gain.
-    if (did('wild') && isSteady && (isFarLonger || (isCalm && own['wrong']! > 2 * usual)))
-      return 'Hysteresis stops flapping, but its band also preserves an outlier’s mistake.'
-    return isCalm && isFarLonger && 'Hysteresis stops flapping, but its band also preserves a wrong state.'
-  },
-  explainNoGain({ did, had, other, own, params }) {
-    const isSteady = !had(({ level, noise }) => level !== params.level || noise !== params.noise)
-    const hasOnlyBand = params.band > 0 && params.inARow === 1 && params.averaged === 1
-    if (did('wild') && isSteady && hasOnlyBand && params.level < params.threshold && own['changes']! > 0)
-      return 'The outlier jumped across the whole band, and only debouncing would have ignored it.'
-    return other['changes']! <= FEW_CHANGES && 'Even with a single threshold, the switch hardly changed state.'
+    const isStuck = did('wild') && isSteady && (isFarLonger || (isCalm && own['wrong']! > 2 * usual))
+    return (isStuck || (isCalm && isFarLonger)) && ['The band also preserves a wrong state.', 'wrong']
   },
 }

@@ -7,6 +7,8 @@ export const comparison: LabComparison<typeof params> = {
       ? 'The controller adds capacity when the load rises.'
       : 'This mitigation keeps a controller from overcorrecting on old metrics.',
   explainHarm: ({ other, own }) =>
-    own['swings']! - other['swings']! >= Math.max(1, own['rejected']! - other['rejected']!) / 2 &&
-    'The controller should match capacity to load, but it acted on old metrics and overcorrected.',
+    own['swings']! - other['swings']! >= Math.max(1, own['rejected']! - other['rejected']!) / 2 && [
+      'The controller acted on old metrics and overcorrected.',
+      'swings',
+    ],
 }

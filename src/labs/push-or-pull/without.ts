@@ -57,18 +57,4 @@ export const without = defineWithout<typeof params, FleetWorld>({
       isInternal: true,
     },
   },
-  causes: {
-    setBack: {
-      label: 'Agents that a fault has set back',
-      isLevel: true,
-      text: '{n} {agent has|agents have} not recovered from a fault',
-      read: ({ setbacks }, values) => setbacks[selectedStrategy(values)]!.filter(Boolean).length,
-    },
-    unreachable: {
-      label: 'Present outages of the controller',
-      isLevel: true,
-      text: '{n} {outage separates|outages separate} the controller from agents',
-      read: ({ controllerDown, partitioned }) => Number(controllerDown) + Number(partitioned),
-    },
-  },
 })

@@ -4,7 +4,5 @@ import type { params } from './params/index.ts'
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'A limiter protects the backend from traffic above its limit.',
   explainNoGain: ({ own, params }) =>
-    own['rejected'] === 0 &&
-    params.focus !== 'leakyQueue' &&
-    'The limiter allowed every call, so the backend’s load was the same.',
+    own['rejected'] === 0 && params.focus !== 'leakyQueue' && ['The limiter allowed every call.', 'rejected'],
 }

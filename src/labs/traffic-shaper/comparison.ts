@@ -13,13 +13,8 @@ export const comparison: LabComparison<typeof params> = {
     params.scheduler === 'priority' &&
     had(({ mislabelled }) => mislabelled === 'uploads') &&
     own['video']! < STARVED_SHARE * other['video']! &&
-    own['degraded']! > other['degraded']! / 2 &&
-    'Priorities protect calls but trust each packet’s mark, so mislabelled uploads starved the video.',
-  explainNoGain({ had, other, own, params }) {
-    if (other['degraded'] === 0) return 'The calls were clear even in one shared queue.'
-    if (own['degraded'] === 0) return false
-    if (params.scheduler === 'priority' && had(({ mislabelled }) => mislabelled === 'uploads'))
-      return 'The router trusts each packet’s mark, so mislabelled uploads shared the calls’ queue.'
-    return had(({ lostOnWay }) => lostOnWay > 0) && 'Packets were lost outside the router, where no scheduler can help.'
-  },
+    own['degraded']! > other['degraded']! / 2 && [
+      'Priorities trust each packet’s mark, so mislabelled uploads starved the video.',
+      'video',
+    ],
 }

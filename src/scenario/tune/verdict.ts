@@ -84,7 +84,8 @@ async function isLuckOfTiming(judge: Judge, gain: Price, after: ParamValues, bef
 
 /**
  * Selects among Before's prices. Luck is no gain. Of equally severe gains, the one in the user's own incident is what the
- * change was for. Otherwise another figure than the downside's is preferred, so that the two do not seem to contradict each other.
+ * change was for. Otherwise another figure than the downside's is preferred, so that the two do not seem to
+ * contradict each other.
  */
 async function findGain(
   judge: Judge,

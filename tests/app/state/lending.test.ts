@@ -163,7 +163,7 @@ async function readLastBeat(): Promise<string | undefined> {
 }
 
 test.each([
-  ['3000:kill;8000:heal', /^Overall, with the breaker/],
+  ['3000:kill;8000:heal', /^With the breaker/],
   ['3000:kill', /^So far, with the breaker/],
 ])('a clip of %s ends with the last beat of its walkthrough', async (acts, told) => {
   await visit(`#/circuit-breaker/play?acts=${acts}&at=20000`)

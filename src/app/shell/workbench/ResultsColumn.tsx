@@ -8,6 +8,7 @@ import { TimelineButtons } from '../../features/play/stage/TimelineButtons.tsx'
 import { useResultsTabs } from '../../features/play/stage/use-results-tabs.ts'
 import { showResultsTab, usePanels } from '../../state/page/panels.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
+import { useComparison } from '../../state/session/other-run.ts'
 import { getTuning, selectWalkthrough, useSession } from '../../state/session/session.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { useLayout } from '../../ui/layout.ts'
@@ -39,6 +40,7 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
   const tuning = useSession((session) => (selectWalkthrough(session) ? undefined : getTuning(session)))
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const isExpanded = usePanels((state) => state.isExpanded)
+  const showsTradeOff = useComparison((state) => state.showsTradeOff)
   const comparing = useIsComparing()
   // Without tabs, the buttons lie over the line of the metrics, which a comparison does not have.
   const hasButtons = isInStage ? tab === 'charts' && !comparing : tab === 'charts' || isExpanded
@@ -60,7 +62,7 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
         {tab === 'charts' && !comparing && (
           <PlayResults lab={lab} isInStage={isInStage}>
             {isSystem(lab) && <ServiceTable />}
-            {tuning?.setting && <TradeOff lab={lab} setting={tuning.setting} />}
+            {tuning?.setting && (showsTradeOff || isExpanded) && <TradeOff lab={lab} setting={tuning.setting} />}
             {tuning && isExpanded && <ComparisonResults lab={lab} />}
           </PlayResults>
         )}

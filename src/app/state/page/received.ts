@@ -1,7 +1,8 @@
 import { rememberLast } from '../../../base/remember.ts'
 import { PLAY } from '../../../contract/play.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { SharedScenario } from '../../../scenario/scenario.ts'
+import { isSameScenario } from '../../../course/model/step-move.ts'
+import type { Scenario, SharedScenario } from '../../../scenario/scenario.ts'
 import { parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import { useLesson } from '../session/lesson.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
@@ -38,6 +39,20 @@ export function listAssumed(session: Session): readonly string[] {
   const received = selectReceived(session)
   const isKept = (key: string): boolean => received?.scenario.params[key] === session.frame?.params[key]
   return received?.assumed.filter((key) => Object.hasOwn(received.scenario.params, key) && isKept(key)) ?? []
+}
+
+/** Whether a run is still the one that a link or file contained. */
+export function isAsReceived(session: Session, scenario: Scenario): boolean {
+  const received = selectReceived(session)
+  return received !== undefined && isSameScenario(received.scenario, scenario)
+}
+
+/** Returns what a comparison calls a run. It is the sender's for as long as the recipient has not changed it. */
+export function nameOwnRun(session: Session, scenario: Scenario): string {
+  const received = selectReceived(session)
+  if (!received || !isAsReceived(session, scenario)) return 'Your run'
+  if (!received.message) return 'Shared run'
+  return received.versus ? 'Their reply' : 'Their run'
 }
 
 /** Returns the acts that are not this visitor's: those that a task, a lesson step or Tune scheduled, and those of a link. */

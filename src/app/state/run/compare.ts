@@ -2,6 +2,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { type ParamValue, type ParamValues, withImpliedChanges } from '../../../contract/param.ts'
 import { PLAY } from '../../../contract/play.ts'
+import { serializeActs } from '../../../scenario/act-text.ts'
 import { isTunable, withSettings } from '../../../scenario/scenario.ts'
 import { differingFrom, pick } from '../../../scenario/setting-changes.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
@@ -12,8 +13,15 @@ import { type Comparison, type EditedRun, NO_COMPARISON, type SettingsComparison
 import { isEmbedded } from '../session/embedded.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
 import { useOtherRun } from '../session/other-run.ts'
-import { getTuning, type Session, selectWalkthrough, useSession } from '../session/session.ts'
-import { seek } from './playback.ts'
+import {
+  getTuning,
+  type Session,
+  type Snapshot,
+  selectWalkthrough,
+  type UndoStep,
+  useSession,
+} from '../session/session.ts'
+import { play, seek } from './playback.ts'
 import { openScenario, pushUndoStep, showVariation } from './run.ts'
 
 /** Selects the last beat that a walkthrough or a clip is showing. */
@@ -69,10 +77,31 @@ function changeComparison(comparison: Comparison, change: string, separate = tru
   useSession.setState({ comparison })
 }
 
-/** Shows another run beside the user's, in place of any other comparison. With a `time`, both pause there. */
+/**
+ * How the present comparison was opened. `comparison-run.ts` moves the run to the difference once that is known, unless
+ * an undo step has come after `step`.
+ */
+export const opening: {
+  request?: { readonly step: UndoStep | undefined; readonly isForced: boolean } | undefined
+  /** Where the user was before that move. */
+  origin?: { readonly run: Snapshot; readonly playing: boolean } | undefined
+} = {}
+
+/**
+ * Pauses the comparison where its runs differ most, as soon as that is known. Unless it `isForced`, a run that is in the
+ * middle of a fault stays where it is.
+ */
+export function showDifference(isForced = true): void {
+  opening.request = { step: useSession.getState().past.at(-1), isForced }
+  // The difference may be known already. The comparison looks at the request whenever this store is written.
+  useOtherRun.setState({})
+}
+
+/** Shows another run beside the user's, in place of any other comparison. With a `time`, the run first pauses there. */
 export function compare(other: Comparison, time?: Millis): void {
   changeComparison(other, 'comparing')
   if (time !== undefined) seek(time)
+  showDifference(false)
 }
 
 /** Compares the run with one that lacks the episode with this key. */
@@ -88,9 +117,16 @@ export function openComparison({ scenario, versus }: RunPair, time: Millis): voi
   openScenario(scenario, false, { position: { time, event: LAST_EVENT }, comparison })
 }
 
-/** Ends the comparison. The user's run keeps its settings. */
+/** Ends the comparison. The user's run keeps its settings, and returns to where it was unless it has new actions. */
 export function stopComparing(): void {
-  if (useSession.getState().comparison.kind !== 'none') changeComparison(NO_COMPARISON, 'ending the comparison')
+  if (useSession.getState().comparison.kind === 'none') return
+  const { origin } = opening
+  changeComparison(NO_COMPARISON, 'ending the comparison')
+  const shown = takeSnapshot()
+  if (!origin || !shown || shown.position.time === origin.run.position.time) return
+  if (serializeActs(shown.scenario.acts) !== serializeActs(origin.run.scenario.acts)) return
+  seek(origin.run.position.time)
+  if (origin.playing) play()
 }
 
 /** Clears the goals and the comparison without an undo step, for a page that opens runs of its own. */

@@ -1,38 +1,38 @@
 // Runs the comparison that the session shows, and keeps `useComparison` up to date. Whatever draws two runs imports this.
 import { rememberLast } from '../../../base/remember.ts'
-import type { Millis } from '../../../base/units.ts'
 import type { LabComparison } from '../../../contract/comparison.ts'
-import { toCompared } from '../../../contract/display/comparison-table.ts'
-import { findChartedGain } from '../../../contract/display/comparison-text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { RunOutcome } from '../../../contract/without.ts'
 import { loadComparison } from '../../../labs/comparison-catalog.ts'
-import { describeUnfinished, explainComparison } from '../../../scenario/comparison.ts'
+import { judgeComparison } from '../../../scenario/comparison.ts'
+import type { PairSample, SampledPeriod } from '../../../scenario/comparison-period.ts'
 import { type ResolvedRun, resolveOtherRun } from '../../../scenario/other-run.ts'
 import type { OtherRun, Scenario } from '../../../scenario/scenario.ts'
 import { withVersus } from '../../../scenario/variation.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { createRetryActions } from '../page/history.ts'
+import { nameOwnRun } from '../page/received.ts'
+import { takeSnapshot } from '../page/snapshot.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
 import { useComparison, useOtherRun } from '../session/other-run.ts'
-import { type Session, showNotice, useSession } from '../session/session.ts'
-import { compare, selectEnding, selectOverrides, selectShownComparison } from './compare.ts'
-import { measureFigures } from './figures.ts'
+import { type Session, selectOwner, showNotice, useSession } from '../session/session.ts'
+import { compare, opening, selectEnding, selectOverrides, selectShownComparison } from './compare.ts'
+import { chartGain } from './comparison-chart.ts'
+import { moveToDifference } from './comparison-moves.ts'
+import { PeriodSampler } from './comparison-sampler.ts'
 import { claimOtherRun } from './other-run.ts'
-import { getPendingOpenCommand } from './simulation-connection.ts'
 
 /** How many of the user's latest frames are kept for the other run, which arrives at their times a little later. */
 const KEPT_FRAMES = 60
-
-type MeasuredFrame = Frame & { readonly outcome: RunOutcome }
-
-const isMeasured = (frame: Frame | undefined): frame is MeasuredFrame => frame?.outcome !== undefined
 
 /** A clip ends on a comparison even if its view shows one run. */
 function selectOther(session: Session): OtherRun | undefined {
   const other = selectEnding(session)?.other ?? selectShownComparison(session)
   return other.kind === 'none' ? undefined : other
 }
+
+/** Returns the user's newest run, which may not have a frame yet. A clip shows a copy, whose figures are the run's. */
+const getComparedRun = (session: Session) =>
+  takeSnapshot(selectOwner(session) === 'clip' ? session : { ...session, loan: undefined })
 
 function fail(failure: string): void {
   const { comparison } = useSession.getState()
@@ -45,35 +45,30 @@ function fail(failure: string): void {
 class PairedRun {
   readonly #closing = new AbortController()
   readonly #resolve = rememberLast(resolveOtherRun)
-  readonly #unsubscribe = useOtherRun.subscribe(() => this.#measure())
+  readonly #sampler = new PeriodSampler(() => this.#update(), this.#closing.signal)
+  readonly #unsubscribe = useOtherRun.subscribe(() => this.#update())
   #release: (() => void) | undefined
-  #declared: LabComparison = {}
-  #resolved: ResolvedRun | undefined
-  #recent: readonly MeasuredFrame[] = []
-  /** The figures of both runs at the last change of strategy, and the runs for which they were requested. */
-  #start: { readonly request: string; figures?: readonly RunOutcome['figures'][] } | undefined
-  #measured: readonly unknown[] = []
+  #declared: LabComparison | undefined
+  #recent: readonly Frame[] = []
+  #judged: readonly unknown[] = []
 
-  constructor(lab: AnyLab, other: OtherRun, until: Millis | undefined) {
+  constructor(lab: AnyLab, other: OtherRun) {
     const start = (): void => {
       this.#release ??= claimOtherRun({
         name: 'The other run',
-        vary: (scenario) => this.#vary(scenario),
-        until,
+        vary: (scenario) => this.#resolveRun()?.resolved.scenario ?? scenario,
         ended: (failure) => failure !== undefined && fail(failure),
       })
     }
-    // Only a further mechanism needs the lab's declaration. Otherwise the sentence is right without its reasons.
+    const declare = (declared: LabComparison): void => {
+      if (this.#closing.signal.aborted) return
+      this.#declared = declared
+      start()
+      this.#update()
+    }
+    // Only a further mechanism needs the lab's declaration. Otherwise the verdict is right without its reasons.
     const isPart = other.kind === 'without' && other.part !== undefined
-    loadComparison(lab.id).then(
-      (declared) => {
-        if (this.#closing.signal.aborted) return
-        this.#declared = declared
-        start()
-        this.#measure()
-      },
-      (failure: unknown) => (isPart ? fail(String(failure)) : console.warn(failure)),
-    )
+    loadComparison(lab.id).then(declare, (failure: unknown) => (isPart ? fail(String(failure)) : declare({})))
     if (!isPart) start()
   }
 
@@ -84,73 +79,66 @@ class PairedRun {
     useComparison.setState({}, true)
   }
 
-  #vary(shown: Scenario): Scenario {
+  #resolveRun() {
     const session = useSession.getState()
     const other = selectOther(session)
-    if (!other || !session.lab?.play) return shown
-    // The overrides are relative to the user's newest run, which may not have a frame yet.
-    const { scenario, position } = getPendingOpenCommand() ?? { ...session.frame, scenario: shown }
-    const time = selectEnding(session)?.position.time ?? position?.time ?? 0
-    // The other run changes only with an act.
-    const lastAct = scenario.acts.findLast(({ at }) => at <= time)?.at ?? 0
-    this.#resolved = this.#resolve(session.lab, scenario, other, lastAct, this.#declared.removables)
-    return this.#resolved.scenario
+    const run = getComparedRun(session)
+    if (!other || !run || !session.lab?.play) return undefined
+    const { scenario } = run
+    // The other run changes only with an act, and moving the cursor back changes nothing.
+    const played = selectEnding(session)?.playedTo ?? run.furthest
+    const lastAct = scenario.acts.findLast(({ at }) => at <= played)?.at ?? 0
+    const label = nameOwnRun(session, scenario)
+    return { run, resolved: this.#resolve(session.lab, scenario, other, lastAct, this.#declared?.removables, label) }
   }
 
-  /** Returns the figures from which both runs' totals count, or undefined while they are being measured. */
-  #findStart(own: Scenario, { scenario, since }: ResolvedRun): readonly RunOutcome['figures'][] | undefined {
-    if (since === 0) return []
-    const scenarios = [own, scenario].map((each) => ({ ...each, acts: each.acts.filter(({ at }) => at <= since) }))
-    const request = JSON.stringify([scenarios, since])
-    if (request !== this.#start?.request) {
-      this.#start = { request }
-      const start = this.#start
-      measureFigures(scenarios, since, this.#closing.signal).then(
-        (figures) => {
-          start.figures = figures
-          this.#measure()
-        },
-        (failure: Error) => this.#closing.signal.aborted || fail(failure.message),
-      )
+  /** Returns both runs at the time that the other one has reached. */
+  #readFrames(): PairSample | undefined {
+    const { frame: newest } = useSession.getState()
+    const { frame: other, catchingUp } = useOtherRun.getState()
+    if (newest && newest !== this.#recent.at(-1)) this.#recent = [...this.#recent.slice(1 - KEPT_FRAMES), newest]
+    const own = this.#recent.findLast(({ position }) => position.time === other?.position.time)
+    if (catchingUp || !own?.outcome || !other?.outcome || own.underway || other.underway) return undefined
+    return {
+      time: own.position.time,
+      own: { outcome: own.outcome, condition: own.caption },
+      other: { outcome: other.outcome, condition: other.caption },
     }
-    return this.#start.figures
   }
 
   /** The other run's store changes with every frame of either run. */
-  #measure(): void {
+  #update(): void {
+    const compared = this.#closing.signal.aborted ? undefined : this.#resolveRun()
+    if (!compared) return
+    const { resolved, run } = compared
     const session = useSession.getState()
-    const { frame: first, playing } = session
-    const { frame: second, catchingUp } = useOtherRun.getState()
-    if (this.#closing.signal.aborted || !first || !selectOther(session)) return
-    this.#vary(first.scenario)
-    const resolved = this.#resolved!
-    if (isMeasured(first) && first !== this.#recent.at(-1))
-      this.#recent = [...this.#recent.slice(1 - KEPT_FRAMES), first]
-    const own = this.#recent.findLast(({ position }) => position.time === second?.position.time)
-    const start = this.#findStart(first.scenario, resolved)
-    const inputs = [own, second, resolved, start?.[0], catchingUp, playing, this.#declared]
-    if (inputs.every((input, index) => input === this.#measured[index])) return
-    this.#measured = inputs
-    if (catchingUp || !start || !isMeasured(second)) useComparison.setState({ resolved, result: undefined })
-    else if (own) this.#report(resolved, own, second, start)
+    const ending = selectEnding(session)
+    const state = ending
+      ? { sampled: ending }
+      : this.#sampler.follow(run, resolved, this.#readFrames(), session.playing)
+    const { failure, sampled, share } = { failure: undefined, share: undefined, ...state }
+    const { downside } = useComparison.getState()
+    const inputs = [resolved, sampled, failure, share, session.playing, this.#declared, downside]
+    if (inputs.some((input, index) => input !== this.#judged[index])) {
+      this.#judged = inputs
+      if (sampled && this.#declared) this.#report(run.scenario, resolved, this.#declared, sampled)
+      else useComparison.setState({ resolved, isPending: true, failure, share })
+    }
+    if (opening.request && sampled && this.#declared && !ending) moveToDifference(run)
   }
 
-  #report(resolved: ResolvedRun, first: MeasuredFrame, second: MeasuredFrame, start: readonly RunOutcome['figures'][]) {
+  #report(scenario: Scenario, resolved: ResolvedRun, declared: LabComparison, sampled: SampledPeriod): void {
     const session = useSession.getState()
-    const { lab, since } = resolved
-    const { time } = first.position
-    // A walkthrough plays towards a change of strategy that its comparison already counts from.
-    const own = toCompared(lab, first.outcome, time < since ? first.outcome.figures : start[0])
-    const other = toCompared(lab, second.outcome, time < since ? second.outcome.figures : start[1])
-    // A paused sentence depends on the two runs alone, so that the recipient of a link reads the same one.
-    const previous = session.playing ? useComparison.getState().result?.account : undefined
-    const account = explainComparison(resolved, this.#declared, { ...first, outcome: own }, other, previous)
-    const result = { time, own, other, account, unfinished: describeUnfinished(lab, first, second) }
-    // Runs with other settings or actions need the room for their own charts.
-    const isOfMechanism = resolved.other.kind === 'without' || resolved.other.kind === 'restored'
-    const gain = selectEnding(session)?.gain ?? (isOfMechanism ? findChartedGain(lab, account, own, other) : undefined)
-    // A chart of totals would cross the change of strategy.
-    useComparison.setState({ resolved, result, gain: since > 0 ? undefined : gain })
+    const told = selectEnding(session)?.verdict
+    const { downside, result: last } = useComparison.getState()
+    // A paused verdict depends on the two runs alone, so that the recipient of a link reads the same one.
+    const previous = session.playing && sampled.period.end === 'open' ? last?.verdict : undefined
+    const judged = judgeComparison({ scenario, resolved, declared, isRemedy: told?.subject === 'other' }, sampled, {
+      previous,
+    })
+    const result = told ? { ...judged, verdict: told } : judged
+    const chart = chartGain(result, resolved, downside)
+    useComparison.setState({ resolved, result, chart, isPending: false, failure: undefined, share: undefined })
   }
 }
 
@@ -168,13 +156,14 @@ let running: { readonly key: string; readonly close: () => void } | undefined
 function followSession(session: Session): void {
   const { lab } = session
   const other = selectOther(session)
-  const until = selectEnding(session)?.position.time
-  const key = lab && other && [lab.id, until, other.kind === 'without' && other.part].filter(Boolean).join()
+  const key = lab && other && [lab.id, other.kind === 'without' && other.part].filter(Boolean).join()
   if (key === running?.key) return
   running?.close()
   running = undefined
+  // A walkthrough only hides the user's comparison.
+  if (session.comparison.kind === 'none') Object.assign(opening, { request: undefined, origin: undefined })
   if (!key || !lab || !other) return
-  const paired = lab.play && new PairedRun(lab, other, until)
+  const paired = lab.play && new PairedRun(lab, other)
   running = { key, close: paired ? () => paired.close() : startRunB() }
 }
 

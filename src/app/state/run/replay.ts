@@ -86,10 +86,10 @@ export async function replayRun(
 function waitForOtherRun(time: Millis, signal: AbortSignal): Promise<void> {
   const hasArrived = (): boolean => {
     const { lab, frame } = useOtherRun.getState()
-    const { resolved, result } = useComparison.getState()
+    const { failure, isPending, resolved } = useComparison.getState()
     if (!lab) return selectEnding(useSession.getState()) === undefined
     const isThere = frame?.position.time === time && !frame.underway
-    return frame?.stop?.by === 'limit' || (isThere && (!resolved || result?.time === time))
+    return frame?.stop?.by === 'limit' || (isThere && (!resolved || !isPending || failure !== undefined))
   }
   return new Promise((resolve) => {
     const check = (): void => {

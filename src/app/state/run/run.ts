@@ -338,7 +338,7 @@ export function isTuned(name: string): boolean {
 /** Rewrites the run with these settings. Returns false, and does nothing, unless they are being tuned. */
 function tune(values: ParamValues): boolean {
   const { lab } = useSession.getState()
-  const { scenario, comparison } = takeSnapshot() ?? {}
+  const { scenario, comparison, furthest } = takeSnapshot() ?? {}
   const [name = ''] = Object.keys(values)
   if (!lab || !scenario || comparison?.kind !== 'settings' || !isTuned(name)) return false
   const isHeld = ([key, value]: [string, ParamValue]): boolean =>
@@ -346,7 +346,7 @@ function tune(values: ParamValues): boolean {
   if (Object.entries(values).every(isHeld)) return true
   const { after, tuning } = retune(lab, scenario, comparison, values)
   pushUndoStep(getParam(lab, name).label, { isReplaced: serializeActs(after.acts) !== serializeActs(scenario.acts) })
-  showVariation(after, { ...comparison, ...tuning })
+  showVariation(after, { ...comparison, ...tuning }, undefined, furthest)
   return true
 }
 

@@ -63,8 +63,6 @@ export interface SecondaryRunOptions {
   readonly name: string
   /** Derives this run's scenario from the primary run's. */
   vary(scenario: Scenario): Scenario
-  /** The run first goes to this time, so that its charts reach there. */
-  readonly until?: Millis | undefined
   /** Called when the run closes itself because another lab was opened or it failed. */
   ended(failure?: string): void
 }
@@ -152,7 +150,7 @@ export class SecondaryRun {
     const wanted = this.#options.vary(first.scenario)
     const { frame: second } = this.#store.getState()
     if (!this.#shown || !second || !isScenarioPrefix(this.#shown, wanted))
-      return this.#open(wanted, this.#options.until ?? first.position.time, frame)
+      return this.#open(wanted, first.position.time, frame)
     if (second.underway) return { kind: 'resume' }
     // A run that hit a limit waits until the settings change or the primary run is rewound.
     if (second.stop?.by === 'limit' && second.position.time <= first.position.time) return undefined

@@ -2,19 +2,34 @@
 import { rememberLast } from '../../../base/remember.ts'
 import type { Millis } from '../../../base/units.ts'
 import { DESIGN } from '../../../contract/design/design-slot.ts'
-import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
-import { pick } from '../../../scenario/setting-changes.ts'
+import { getParam } from '../../../contract/param.ts'
+import { isTunable, type Scenario, withSettings } from '../../../scenario/scenario.ts'
+import { differingFrom, pick } from '../../../scenario/setting-changes.ts'
 import { planTuning } from '../../../scenario/tune/plan.ts'
+import type { Tuning } from '../../../scenario/tune/tuning.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { encodeRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { getTuning, type Session, useSession } from '../session/session.ts'
-import { compareWith } from './compare.ts'
+import { compare, compareWith, showDifference } from './compare.ts'
 import { play } from './playback.ts'
 import { pushUndoStep, showVariation, varyRun } from './run.ts'
 import { getPendingOpenCommand } from './simulation-connection.ts'
 
 const lastPlan = rememberLast(planTuning)
+
+/**
+ * Returns the earlier values of the settings that the user changed last, if they are of the kind that restarts the run,
+ * such as a rollout's strategy. The run has no act for those, so only the undo history knows of them.
+ */
+function findRestartingChange({ frame, lab, past }: Session): Tuning | undefined {
+  const { params } = (getPendingOpenCommand() ?? frame)?.scenario ?? {}
+  const step = params && past.findLast(({ scenario }) => Object.keys(differingFrom(scenario.params, params)).length > 0)
+  if (!lab?.play || !step) return undefined
+  const overrides = pick(differingFrom(step.scenario.params, params), (name) => isTunable(lab, name))
+  const setting = Object.keys(overrides).find((name) => getParam(lab, name).label === step.change)
+  return setting !== undefined && getParam(lab, setting).restarts ? { overrides, setting } : undefined
+}
 
 /** Whether a setting of the mechanism has changed during the run. It is called for every frame. */
 export function canTune({ lab, frame }: Session): boolean {
@@ -30,12 +45,15 @@ export function compareSettings(): void {
   const run = takeSnapshot()
   const tuned = lab?.play && run && planTuning(lab, run.scenario, run.position.time)
   if (!tuned) {
-    compareWith({})
+    const earlier = findRestartingChange(useSession.getState())
+    if (earlier) compare({ kind: 'settings', ...earlier })
+    else compareWith({})
     return
   }
   pushUndoStep('comparing', { separate: true, isReplaced: true })
   showVariation(tuned.after, { kind: 'settings', ...tuned.tuning }, run.position.time, run.furthest)
   if (playing) play()
+  showDifference(false)
 }
 
 /**
@@ -66,7 +84,7 @@ export function swapRuns(): void {
   })
 }
 
-/** Shows one of Tune's incidents in both runs, paused at `time`, as one undo step. It has the user's settings. */
+/** Shows one of Tune's incidents in both runs, played to `time`, as one undo step. It has the user's settings. */
 export function showIncident(incident: Scenario, time: Millis): void {
   const shown = takeSnapshot()
   if (shown?.comparison.kind !== 'settings') return
@@ -74,4 +92,5 @@ export function showIncident(incident: Scenario, time: Millis): void {
   pushUndoStep('showing the incident', { separate: true })
   const wayBack = comparison.ownRun ? {} : { ownRun: encodeRun({ scenario, position, breakpoints: [] }), furthest }
   showVariation(incident, { ...comparison, ...wayBack }, time)
+  showDifference()
 }

@@ -209,11 +209,3 @@ export function maxOrphanedLockTime({ groundTruth }: LockWorld, now: Millis): Mi
   }
   return longest
 }
-
-/** The TTL that the latest lock of a crashed holder had, or NaN if there was none. It can predate a change of the setting. */
-export function findOrphanedTtl({ actors, groundTruth: { holder, orphanedAt } }: LockWorld): Millis {
-  const orphaned = orphanedAt.findIndex((since) => since !== NEVER)
-  if (orphaned >= 0) return actors[holder[orphaned]! - 1]?.obstacles.ttl ?? NaN
-  const losses = actors.flatMap(({ obstacles: { lockLoss } }) => (lockLoss?.obstacles[0] === 'crash' ? lockLoss : []))
-  return losses.toSorted((a, b) => b.at - a.at)[0]?.ttl ?? NaN
-}

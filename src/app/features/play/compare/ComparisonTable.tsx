@@ -1,44 +1,51 @@
 import './comparison-table.css'
-import { useRef } from 'react'
-import { capitalize, formatEventTime } from '../../../../base/units.ts'
+import { formatEventTime } from '../../../../base/units.ts'
 import { listComparisonRows } from '../../../../contract/display/comparison-table.ts'
-import { selectEnding } from '../../../state/run/compare.ts'
-import { type ComparisonState, selectOtherName, useComparison } from '../../../state/session/other-run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import type { Period } from '../../../../scenario/comparison-period.ts'
+import { type ComparisonState, useComparison } from '../../../state/session/other-run.ts'
 
-function describeTable(
-  { downside, resolved, result }: ComparisonState,
-  told: readonly string[] | undefined,
-  showsAll: boolean,
-) {
-  if (!resolved || !result) return undefined
-  const { account, other, own, time, unfinished } = result
-  const quoted = [...(told ?? account.figures), ...(downside ? [downside] : [])]
-  const rows = listComparisonRows(resolved.lab, own, other, quoted, { isFault: resolved.isFault, showsAll })
-  // A running clock would lay the table out again in every frame.
-  const period = useSession.getState().playing ? 'So far' : `Up to ${formatEventTime(time)}`
-  if (resolved.since === 0) return { rows, period, note: unfinished }
-  const note = `The totals restart at the change of strategy. ${unfinished}`
-  return { rows, period: `Since ${formatEventTime(resolved.since)}`, note }
+/** "Whole incident", "So far", "Up to 01:05.0" or "Since 00:06.6" */
+function namePeriod({ end, from, isSinceSwitch, to }: Period): string {
+  if (isSinceSwitch) return `Since ${formatEventTime(from)}`
+  if (end === 'open') return 'So far'
+  return end === 'recovered' ? 'Whole incident' : `Up to ${formatEventTime(to)}`
 }
 
-/** The lab's figures for both runs at the cursor. It has every figure that a sentence about the two runs quotes. */
+/** Says what the period's name leaves open: "The other run had not recovered by 01:05.0." */
+function describePeriod({ end, isSinceSwitch, to }: Period, ownLabel: string): string {
+  const restart = isSinceSwitch
+    ? `The totals restart at the change of strategy${end === 'open' ? ', and are those so far' : ''}.`
+    : ''
+  if (end === 'open' || end === 'recovered') return restart
+  const subject = { own: `${ownLabel} had not`, other: 'The other run had not', both: 'Neither run had' }[end]
+  return `${restart} ${subject} recovered by ${formatEventTime(to)}.`.trim()
+}
+
+function describeTable({ downside, resolved, result }: ComparisonState, showsAll: boolean) {
+  if (!resolved || !result) return undefined
+  const { lab, outcomes, period, verdict } = result
+  const quoted = [...verdict.figures, verdict.charted, ...(downside ? [downside] : [])]
+  return {
+    rows: listComparisonRows(lab, ...outcomes, quoted, { isFault: resolved.isFault, showsAll }),
+    // The run that the verdict describes comes first, and the differences are its own.
+    headings: verdict.subject === 'own' ? resolved.headings : resolved.headings.toReversed(),
+    period: namePeriod(period),
+    note: describePeriod(period, resolved.ownLabel),
+  }
+}
+
+/** The lab's figures for both runs over the comparison's period. It has every figure that the verdict quotes. */
 export default function ComparisonTable({ showsAll = false }: { readonly showsAll?: boolean | undefined }) {
-  const ending = useSession(selectEnding)
-  const name = useComparison(selectOtherName) ?? 'other run'
-  const current = describeTable(useComparison(), ending?.figures, showsAll)
-  // While the other run catches up, the last figures stay, dimmed, so that nothing moves during a drag.
-  const last = useRef(current)
-  last.current = current ?? last.current
-  const table = last.current
+  const comparison = useComparison()
+  const table = describeTable(comparison, showsAll)
   return (
-    <div className="comparison-table" aria-busy={!current}>
+    <div className="comparison-table" aria-busy={comparison.isPending !== false}>
       <table aria-label="Both runs">
         <thead>
           <tr>
             <th scope="col">{table?.period ?? 'Figure'}</th>
-            <th scope="col">Your run</th>
-            <th scope="col">{capitalize(name)}</th>
+            <th scope="col">{table?.headings[0] ?? 'Your run'}</th>
+            <th scope="col">{table?.headings[1] ?? 'Other run'}</th>
             <th scope="col">
               <span className="unseen">Difference</span>
             </th>

@@ -6,13 +6,31 @@ import { getTuning, useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { useLayout } from '../../../ui/layout.ts'
 import { useAfterRelease } from '../../../ui/use-after-release.ts'
+import { whenIdle } from '../../../ui/when-idle.ts'
 import { useSettings } from './use-settings.ts'
+
+/** Prepares a comparison until the returned function is called. A failure recurs, and is reported, once one opens. */
+function prepare(load: () => Promise<(signal: AbortSignal) => Promise<void>>): () => void {
+  const controller = new AbortController()
+  whenIdle(
+    () =>
+      void load()
+        .then((work) => work(controller.signal))
+        .catch(() => undefined),
+  )
+  return () => controller.abort()
+}
+
+const loadSampling = async () => (await import('../../../state/run/comparison-sampler.ts')).prepareSampling
+const loadTuning = async () => (await import('../tuning/store.ts')).prepareTuning
 
 /** Shows the same run without the lab's mechanism beside the user's, or with it if the user's has it off. */
 export function WithoutSwitch({ lab }: { readonly lab: AnyLab }) {
   const { values } = useSettings(lab)
   const shown = useSession(({ comparison: { kind } }) => (kind === 'without' || kind === 'restored' ? kind : undefined))
   const fitting = useSession(({ frame }) => (frame?.outcome?.isOff ? 'restored' : 'without'))
+  const hasActed = useAfterRelease(useSession(({ frame }) => Boolean(frame?.outcome && frame.scenario.acts.length)))
+  useEffect(() => (hasActed ? prepare(loadSampling) : undefined), [hasActed])
   const kind = shown ?? fitting
   const { label, name } = lab.play?.without ?? {}
   if (!label || !name) return null
@@ -28,18 +46,11 @@ export function WithoutSwitch({ lab }: { readonly lab: AnyLab }) {
   )
 }
 
-/** Prepares the trade-off until the returned function is called. A failure recurs, and is reported, once tuning starts. */
-function startWorker(): () => void {
-  const controller = new AbortController()
-  import('../tuning/store.ts').then(({ prepareTuning }) => prepareTuning(controller.signal)).catch(() => undefined)
-  return () => controller.abort()
-}
-
 /** Shows the run with its earlier settings beside the user's. */
 export function CompareSettingsSwitch() {
   const on = useSession(({ comparison }) => comparison.kind === 'settings')
   const hasChange = useAfterRelease(useSession(canTune))
-  useEffect(() => (hasChange ? startWorker() : undefined), [hasChange])
+  useEffect(() => (hasChange ? prepare(loadTuning) : undefined), [hasChange])
   const layout = useLayout()
   // Below a pinned stage, the setting in use may be out of view. A link, which has no undo step, opens at the page's top.
   useEffect(() => {

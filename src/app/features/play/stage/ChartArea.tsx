@@ -13,6 +13,7 @@ import { useChartedRun } from '../../../state/session/charted-run.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useRunningStep } from '../../../state/session/lesson.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
 import { selectSubject, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { useTextScale } from '../../../ui/text-scale.ts'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
@@ -68,6 +69,7 @@ export function LiveCharts({ lab, width, height, firstScreen, ...rest }: LiveCha
   const frame = useChartedRun((state) => state.frame)
   const detail = useChartedRun((state) => state.detail)
   const beside = useComparedRun()
+  const gain = useComparison((state) => (rest.rows === 'gain' ? state.chart : undefined))
   const reference = useReferenceStateHistory()
   const goals = useDisplayedRun((state) => state.study.goals)
   const flags = useTimelineMarkers()
@@ -100,8 +102,9 @@ export function LiveCharts({ lab, width, height, firstScreen, ...rest }: LiveCha
       notes={notes}
       scope={scope}
       position={frame.position.time}
-      end={frame.end.time}
-      view={view}
+      gain={gain}
+      end={Math.max(frame.end.time, gain?.own.here.time ?? 0)}
+      view={gain && (isInWalkthrough || !(rest.zoomed ?? zoomed)) ? gain.view : view}
       zoomed={zoomed}
       cursor={cursor}
       followed={followed}

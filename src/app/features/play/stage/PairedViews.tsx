@@ -14,8 +14,10 @@ import { ComparisonSentence } from '../compare/ComparisonSentence.tsx'
 import ComparisonTable from '../compare/ComparisonTable.tsx'
 import { OtherRunMenu } from '../compare/OtherRunMenu.tsx'
 import { Pair, RunPicture, useIsOwnRun } from '../compare/Pair.tsx'
+import { VerdictButtons } from '../compare/VerdictButtons.tsx'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { Downside } from '../tuning/Downside.tsx'
+import { GainExample } from '../walkthrough/GainExample.tsx'
 import { arrangeFigures, COMPACT_HEIGHT, DEFAULT_SYSTEM_HEIGHT, TITLE_HEIGHT } from './arrangement.ts'
 import { LabView, UNTOUCHABLE } from './LabView.tsx'
 import { USUAL_DIAGRAM } from './Overview.tsx'
@@ -24,8 +26,8 @@ import { TabView } from './Views.tsx'
 
 /** The height in pixels of a view other than the system's picture. */
 const VIEW_HEIGHT = 380
-/** In a lower stage, in pixels, the verdict takes the caption's place. */
-const MIN_CAPTION_HEIGHT = 570
+/** In a lower stage, in pixels, the verdict is set smaller. */
+const SHORT_STAGE_HEIGHT = 570
 /** A title with more characters is set smaller, so that it leaves the picture its height. */
 const MAX_SHORT_TITLE = 50
 
@@ -36,7 +38,7 @@ export interface PairedViewsProps {
   readonly natural: boolean
   /** The part of the Overview that a phone shows. */
   readonly figure?: PhoneFigure | undefined
-  /** Play's caption, which follows the verdict. */
+  /** Play's caption, of which only a step and the button are shown. */
   readonly caption?: React.ReactNode
 }
 
@@ -49,7 +51,6 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
       ? findTabDiagram(lab, tab, frame?.params, frame?.highlight)
       : undefined,
   )
-  const isWhole = useComparison(({ resolved }) => !resolved?.since)
   const hasLongTitles = useComparison(({ resolved }) => (resolved?.title.length ?? 0) > MAX_SHORT_TITLE)
   const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const root = useRef<HTMLDivElement>(null)
@@ -77,7 +78,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
     '--least-height': toRem(least),
     '--usual-height': toRem(rows * (usual + TITLE_HEIGHT)),
   } as React.CSSProperties
-  const isShort = !natural && stageHeight < MIN_CAPTION_HEIGHT
+  const isShort = !natural && stageHeight < SHORT_STAGE_HEIGHT
   const hasMenu = !isInWalkthrough && caption !== undefined
   // A phone, and a view without pictures, may not show the other run's title.
   const isMenuInTitle = hasMenu && hasPictures && !figure && arrangement !== 'diagram'
@@ -91,7 +92,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
       style={style}
     >
       <div ref={figures} className="paired-figures" data-arrangement={arrangement}>
-        <ShowsTotalsContext value={isWhole}>
+        <ShowsTotalsContext value={false}>
           {hasPictures ? (
             <div className="without-pictures" data-wraps={wraps} data-long-titles={hasLongTitles}>
               <Pair
@@ -125,19 +126,27 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
   )
 }
 
-/** The sentence, Tune's downside and the caption. */
+/** The verdict, with its buttons and the downside. It takes the caption's place. */
 function Footer({ lab, isShort, caption }: Pick<PairedViewsProps, 'lab' | 'caption'> & { readonly isShort: boolean }) {
   const isTuning = useSession((session) => getTuning(session)?.setting !== undefined)
+  const kind = useComparison(({ result }) => result?.verdict.kind)
+  const isHelpless = useComparison(
+    ({ resolved, result }) =>
+      resolved?.other.kind === 'without' &&
+      result?.verdict.hasGain === false &&
+      result.period.from > 0 &&
+      kind !== 'off',
+  )
   return (
-    <>
-      <div className="paired-footer" data-short={isShort} data-replaces-caption={isShort || isTuning}>
-        <div className="paired-verdict">
-          <ComparisonSentence />
-        </div>
-        {caption && <div className="paired-caption">{caption}</div>}
-      </div>
-      {isTuning && <Downside lab={lab} />}
-    </>
+    <div className="paired-footer" data-short={isShort} data-kind={kind}>
+      <section className="paired-verdict" aria-label="Verdict">
+        <ComparisonSentence />
+        <VerdictButtons />
+        <GainExample isOffered={isHelpless} />
+        {isTuning && <Downside lab={lab} />}
+      </section>
+      {caption && <div className="paired-caption">{caption}</div>}
+    </div>
   )
 }
 

@@ -12,6 +12,7 @@ import { usePanels } from '../../../state/page/panels.ts'
 import { useIsPaired } from '../../../state/run/compare.ts'
 import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
 import { getTextScale } from '../../../ui/text-scale.ts'
@@ -43,8 +44,8 @@ interface PlayResultsProps {
 }
 
 /**
- * The headline metrics, or a comparison's table, above the timeline. Expand adds all others, and so does a guided
- * scenario, whose text may cite any.
+ * The headline metrics, above the timeline, or a comparison's table above its one chart. Expand adds all others, and
+ * so does a guided scenario, whose text may cite any.
  */
 export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   const params = useDisplayedParams()
@@ -53,7 +54,8 @@ export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
     !isSystem(lab)
   const isPaired = useIsPaired()
   const isExpanded = usePanels((state) => state.isExpanded)
-  const showsAll = isExpanded || isGuided
+  const hasMoreCharts = useComparison((state) => state.showsMoreCharts === true)
+  const showsAll = isExpanded || (isGuided && !isPaired)
   // The totals have no counterpart for a design's reference run.
   const hasReference = useReferenceRun((state) => state.lab !== undefined)
   const results = useRef<HTMLDivElement>(null)
@@ -71,11 +73,21 @@ export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
         <ChartArea lab={lab} Handles={BandHandles} firstScreen={firstScreen} />
       ) : (
         <FittedCharts
+          key={String(isPaired && !hasMoreCharts)}
           lab={lab}
-          rows="story"
+          rows={isPaired && !hasMoreCharts ? 'gain' : 'story'}
           room={isInStage ? Math.max(MIN_HEIGHT * getTextScale(), firstScreen ?? 0) : undefined}
           Handles={BandHandles}
         />
+      )}
+      {isPaired && !showsAll && (
+        <button
+          type="button"
+          className="button plain small more-charts"
+          onClick={() => useComparison.setState({ showsMoreCharts: !hasMoreCharts })}
+        >
+          {hasMoreCharts ? 'Fewer charts' : 'More charts'}
+        </button>
       )}
       {children}
     </div>

@@ -11,15 +11,13 @@ import { useSession } from '../../../state/session/session.ts'
 export function useComparedRun(): ComparedRun | undefined {
   const on = useIsComparing()
   const name = useComparison(selectOtherName)
-  const gain = useComparison((state) => state.gain)
   const useOther = useContext(DisplayedRunContext) === useSession ? useOtherRun : useSession
   const params = useOther((state) => state.frame?.params)
   const samples = useOther((state) => state.detail?.samples)
   const tracks = useOther((state) => state.detail?.tracks)
-  const figures = useOther((state) => (gain === undefined ? undefined : state.detail?.figures))
   return useMemo(
-    () => ((on || name) && params ? { params, samples, tracks, name, gain, figures } : undefined),
-    [on, name, params, samples, tracks, gain, figures],
+    () => ((on || name) && params ? { params, samples, tracks, name, hasTable: name !== undefined } : undefined),
+    [on, name, params, samples, tracks],
   )
 }
 

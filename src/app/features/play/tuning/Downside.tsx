@@ -1,42 +1,42 @@
 import './trade-off.css'
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { isOwn } from '../../../../scenario/tune/prices.ts'
-import { useSession } from '../../../state/session/session.ts'
-import { Quantities } from '../../../ui/Emphasis.tsx'
-import { followTuning, hasSameFaults, showDownside, useTradeOff } from './store.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
+import { useNarratedNote } from '../../../ui/narrated-notes.ts'
+import { followTuning, showDownside, useTradeOff } from './store.ts'
 import { describeDownside, describeExample } from './trade-off-text.ts'
 
-/** Says whether the user's settings do worse in one of Tune's incidents, and opens the run that shows it. */
+/** The verdict's clause on whether the user's settings do worse in a whole incident. Its button opens that run. */
 export function Downside({ lab }: { readonly lab: AnyLab }) {
   useEffect(() => followTuning(lab), [lab])
   const { verdict, change, failure } = useTradeOff()
-  const { example, price } = verdict ?? {}
-  const isShown = useSession(
-    ({ frame }) => example && frame?.position.time === example.until && hasSameFaults(frame.scenario, example.after),
-  )
-  const waiting = failure === undefined ? 'Simulating whole incidents…' : `Untested. ${failure}`
+  const price = verdict?.price
+  const isShown = useComparison(({ downside }) => downside !== undefined && downside === price?.key)
+  const isBusy = !verdict && failure === undefined
+  const waiting = isBusy ? 'Looking for a downside…' : `Untested. ${failure}`
+  const text = verdict && change ? describeDownside(lab, verdict, change) : waiting
+  useNarratedNote('downside', isBusy ? '' : text)
   return (
-    <section
+    <div
       className="tuning-downside"
-      aria-label="Other incidents"
       data-found={price !== undefined}
-      aria-busy={!verdict && failure === undefined}
+      data-broken={price?.figure.isViolation === true}
+      aria-busy={isBusy}
     >
-      <p role="status">
-        <b>{price && isOwn(price) ? 'Your incident, rerun to its end.' : 'Other incidents.'}</b>{' '}
-        <Quantities text={verdict && change ? describeDownside(lab, verdict, change) : waiting} />
+      <p>
+        {price && <span aria-hidden>▲ </span>}
+        {text}{' '}
+        {verdict && text && (
+          <button
+            type="button"
+            aria-disabled={isShown}
+            data-hint={price && describeExample(price)}
+            onClick={isShown ? undefined : showDownside}
+          >
+            {isShown ? 'Shown' : price ? 'Show the trade-off' : 'Other incidents'}
+          </button>
+        )}
       </p>
-      <button
-        type="button"
-        className="button small"
-        style={{ visibility: price ? undefined : 'hidden' }}
-        aria-disabled={isShown}
-        data-hint={price && describeExample(price)}
-        onClick={isShown ? undefined : showDownside}
-      >
-        {isShown ? 'Shown' : 'Show me'}
-      </button>
-    </section>
+    </div>
   )
 }

@@ -9,6 +9,7 @@ import { type Judge, measure } from '../../../../scenario/tune/prices.ts'
 import { chartTradeOff, type SettingChange, type TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 import { findVerdict, type Verdict } from '../../../../scenario/tune/verdict.ts'
 import { keepIdleWorkersAlive } from '../../../../worker/client.ts'
+import { showResultsTab } from '../../../state/page/panels.ts'
 import { runInTurn } from '../../../state/run/figures.ts'
 import { getPendingOpenCommand } from '../../../state/run/simulation-connection.ts'
 import { showIncident } from '../../../state/run/tuning.ts'
@@ -29,7 +30,7 @@ const EMPTY: TradeOffState = { charts: [], isDone: false }
 
 export const useTradeOff = create<TradeOffState>()(() => EMPTY)
 
-/** The run whose faults count as the user's, and the incident that Show me has opened in its place. */
+/** The run whose faults count as the user's, and the incident that the downside's button has opened in its place. */
 let own: Scenario | undefined
 let opened: Scenario | undefined
 
@@ -37,13 +38,13 @@ let opened: Scenario | undefined
 export const hasSameFaults = (a: Scenario, b: Scenario): boolean =>
   a.lab === b.lab && a.seed === b.seed && serializeActs(a.acts) === serializeActs(b.acts)
 
-/** Opens the run that the downside tells. The verdict and the charts stay as they are. */
+/** Opens the run that shows the downside, if there is one, and the charts of other incidents. Both stay as they are. */
 export function showDownside(): void {
-  const example = useTradeOff.getState().verdict?.example
-  if (!example) return
-  opened = example.after
-  useComparison.setState({ downside: useTradeOff.getState().verdict!.price?.key })
-  showIncident(example.after, example.until)
+  const { example, price } = useTradeOff.getState().verdict ?? {}
+  useComparison.setState({ showsTradeOff: true, downside: example && price?.key })
+  opened = example?.after ?? opened
+  if (example) showIncident(example.after, example.until)
+  else showResultsTab('charts')
 }
 
 const createJudge = (lab: AnyLab, before: Scenario, signal: AbortSignal): Judge => ({
@@ -82,7 +83,10 @@ export function followTuning(lab: AnyLab): () => void {
     const after = (getPendingOpenCommand() ?? session.frame)?.scenario
     if (!tuning?.setting || after?.lab !== lab.id || (seen[0] === after && seen[1] === tuning)) return
     seen = [after, tuning]
-    if (!own || !opened || !hasSameFaults(after, opened)) own = after
+    if (!own || !opened || !hasSameFaults(after, opened)) {
+      own = after
+      useComparison.setState({ downside: undefined })
+    }
     const before = withSettings({ ...own, params: after.params }, tuning.overrides)
     const change = { setting: tuning.setting, before: before.params, after: after.params }
     const question = JSON.stringify([before, change])

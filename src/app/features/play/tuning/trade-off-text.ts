@@ -1,12 +1,11 @@
 import { formatRoundedDuration } from '../../../../base/units.ts'
 import { formatList } from '../../../../base/word-list.ts'
-import { describeValues } from '../../../../contract/display/comparison-text.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { getParam, type ParamValue } from '../../../../contract/param.ts'
 import type { Incident } from '../../../../scenario/tune/incidents.ts'
-import { hasSameFigure, type Price } from '../../../../scenario/tune/prices.ts'
+import { hasSameFigure, isOwn, type Price } from '../../../../scenario/tune/prices.ts'
 import type { SettingChange, TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 import { listOwnChanges } from '../../../../scenario/tune/tuning.ts'
 import type { Verdict } from '../../../../scenario/tune/verdict.ts'
@@ -55,19 +54,34 @@ export function describeLimit(lab: AnyLab, setting: string, chart: TradeOffChart
   return `${side ? UNTESTED_END : 'Other faults may show harm.'} Tried: ${faults}.`
 }
 
-/** Tells the downside of the user's settings, with the figures of the run that Show me opens. It never recommends a value. */
-export function describeDownside(lab: AnyLab, verdict: Verdict, { after, before }: SettingChange): string {
-  const { example, price, symptom, tried } = verdict
-  if (listOwnChanges(lab, after, before).length === 0) return 'Both runs have the same settings.'
-  if (tried.length === 0) return `Untested. ${TOO_LARGE}`
-  if (!price || !example) return 'No downside is clear, but other values or faults may show one.'
-  const runs = `over ${formatRoundedDuration(example.until)} ${describeRuns(lab, price, [])}`.trim()
-  const values = describeValues(lab, { ...price, own: example.own, other: example.other }, after)
-  const further = symptom ? ` ${symptom.figure.label} also rose.` : ''
-  return `Downside: ${runs}, ${values}.${further}`
+/** "in a test of “Take backend down”". It has no values, because the run that it names is one press away. */
+function locatePrice(lab: AnyLab, price: Price): string {
+  const { fault, name } = price.incident
+  if (isOwn(price)) return 'when your incident is played to its end'
+  const [dial] = Object.keys(fault?.set ?? {})
+  const control = dial === undefined ? lab.acts[fault?.do ?? '']?.label : getParam(lab, dial).label
+  return name || !control ? 'in another incident' : `in a test of “${control}”`
 }
 
-/** Says which run Show me opens. */
+/**
+ * Tells the downside of the user's settings without numbers, and never recommends a value:
+ * "Downside in a test of “Take backend down”: timed-out calls rose."
+ */
+export function describeDownside(
+  lab: AnyLab,
+  { price, symptom, tried }: Verdict,
+  { after, before }: SettingChange,
+): string {
+  if (listOwnChanges(lab, after, before).length === 0) return ''
+  if (tried.length === 0) return `Untested. ${TOO_LARGE}`
+  if (!price) return 'No downside is clear, but other values or faults may show one.'
+  const { isBenefit, isViolation, label } = price.figure
+  if (isViolation) return `A guarantee is broken ${locatePrice(lab, price)}: ${inSentence(label)}.`
+  const further = symptom ? `, and ${inSentence(symptom.figure.label)} rose` : ''
+  return `Downside ${locatePrice(lab, price)}: ${inSentence(label)} ${isBenefit ? 'fell' : 'rose'}${further}.`
+}
+
+/** Says which run the downside's button opens. */
 export function describeExample({ incident, isOutlier }: Price): string {
   const runs = `three runs of ${formatRoundedDuration(incident.until)}`
   const action = isOutlier

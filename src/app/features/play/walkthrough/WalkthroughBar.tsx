@@ -1,6 +1,7 @@
 import './walkthrough.css'
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { formatCount } from '../../../../base/units.ts'
+import { selectEnding } from '../../../state/run/compare.ts'
 import { getPresetSpeed } from '../../../state/run/playback-rate.ts'
 import { findFirstBeat } from '../../../state/run/walkthrough/chapters.ts'
 import {
@@ -111,7 +112,7 @@ export default function WalkthroughBar() {
         <p role="status" aria-live="off">
           {text && <Explained text={text} />}
         </p>
-        {text === undefined ? <Progress /> : <GainExample />}
+        {text === undefined ? <Progress /> : <MissedGain />}
         {text !== undefined && <EarlierActions onPress={showFirstBeat} />}
       </div>
       <TextAnnouncer text={text && `${text} ${place}.${isAtEnd ? ' Done returns to your run.' : ''}`} />
@@ -140,4 +141,9 @@ export default function WalkthroughBar() {
       </div>
     </section>
   )
+}
+
+function MissedGain() {
+  const hasMissed = useSession((session) => (selectEnding(session)?.kind ?? 'gain') !== 'gain')
+  return <GainExample isOffered={hasMissed} />
 }

@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { ChartsProps } from '../../../charts/chart-props.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { LiveCharts } from '../../play/stage/ChartArea.tsx'
@@ -66,7 +67,7 @@ export function createSheet(view: HTMLElement, selectedBy?: ChartsProps['selecte
                 {/* A paused chart is redrawn for every frame, however fast the frames follow each other. */}
                 <LiveCharts
                   lab={lab}
-                  rows="story"
+                  rows={useComparison.getState().chart ? 'gain' : 'story'}
                   width={chartWidth}
                   height={CHART_HEIGHT}
                   playing={false}

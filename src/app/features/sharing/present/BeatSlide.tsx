@@ -46,7 +46,7 @@ function BeatFigure({ lab, title }: { readonly lab: AnyLab; readonly title: stri
   const row = useSession((session) => selectWalkthrough(session)?.subject?.row)
   const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
   const subject = SLIDE_FIGURE_BY_PHONE_FIGURE[usePanels((state) => state.figure) ?? 'picture']
-  const gain = useComparison((state) => state.gain)
+  const gain = useComparison(({ result }) => result?.verdict.charted)
   const frame = useSession((state) => (isPair ? state.frame : undefined))
   const ofEnd = useOtherRun((second) => chooseComparisonFigure(frame, { ...second, gain }))
   const hasArrived = useLecture(({ status }) => status === 'ready')

@@ -55,7 +55,7 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
   const draw = (figure: SlideFigure): React.ReactNode => {
     if (figure === 'picture') return <Picture lab={lab} tab={tab} />
     if (figure === 'diagram') return <Diagram lab={lab} name={diagram} />
-    if (figure === 'chart') return <FittedCharts lab={lab} rows="story" />
+    if (figure === 'chart') return <FittedCharts lab={lab} rows={isPaired ? 'gain' : 'story'} />
     if (!isComparing) return <PictureOfBoth lab={lab} tab={tab} />
     return (
       <PictureOfBoth
@@ -104,7 +104,7 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
 }
 
 function PairSentence() {
-  const text = useComparison(({ result }) => result?.account.text)
+  const text = useComparison(({ result }) => result?.verdict.text)
   const playing = useSession((state) => state.playing)
   return (
     <p className="slide-sentence" role="status" aria-live={playing ? 'off' : 'polite'}>

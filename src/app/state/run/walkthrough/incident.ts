@@ -28,12 +28,12 @@ export async function requestIncident(
 
 /** Compares an incident with a second run. `onProgress` receives the completed share. Rejects if either run stops early. */
 export async function requestLastBeat(
-  { from, harm, isOver = false, to }: Incident,
+  { from, harm, to }: Incident,
   { end, scenario }: Frame,
   signal: AbortSignal,
   onProgress?: (share: number) => void,
 ): Promise<ComparisonBeat> {
-  const period = { scenario, from, to: Math.min(to, end.time), isOver, harm }
+  const period = { scenario, from, to: Math.min(to, end.time), harm }
   const job = { kind: 'without', lab: scenario.lab, ...period } as const
   const { result } = await runBackgroundJob(job, ({ done, total }) => onProgress?.(done / total), signal)
   return (result as Extract<typeof result, { kind: 'without' }>).beat

@@ -1,0 +1,32 @@
+import { openDialog } from '../../../state/page/dialogs.ts'
+import { isAsReceived, selectReceivedInPlay } from '../../../state/page/received.ts'
+import { watchBoth } from '../../../state/run/comparison-moves.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
+import { useSession } from '../../../state/session/session.ts'
+
+/** Watch both, and Reply once the recipient of a link has changed the run. */
+export function VerdictButtons() {
+  const isReady = useComparison(({ result }) => result !== undefined)
+
+  const canReply = useSession(
+    (session) => session.frame && selectReceivedInPlay(session) && !isAsReceived(session, session.frame.scenario),
+  )
+  return (
+    <>
+      <button
+        type="button"
+        className="button small"
+        aria-disabled={!isReady}
+        data-hint="Replays both runs from just before the first action, and stops where they differ most"
+        onClick={() => void watchBoth()}
+      >
+        Watch both
+      </button>
+      {canReply && (
+        <button type="button" className="button small primary" onClick={() => openDialog({ shown: 'share' })}>
+          Reply
+        </button>
+      )}
+    </>
+  )
+}

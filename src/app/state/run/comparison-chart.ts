@@ -1,0 +1,51 @@
+import type { Chart } from '../../../contract/chart.ts'
+import { countSince } from '../../../contract/display/comparison-table.ts'
+import { findFigure, type JudgedComparison } from '../../../scenario/comparison.ts'
+import type { ResolvedRun } from '../../../scenario/other-run.ts'
+import type { Samples } from '../../../worker/protocol.ts'
+import type { GainChart } from '../session/other-run.ts'
+import { elapsedRange } from '../session/time-range.ts'
+
+const POINTS = 150
+/** The chart begins this part of its period before the first action. */
+const MARGIN = 0.05
+const PROBE = 'compared'
+
+/** Charts the verdict's first figure, or else the figure `first`. Each run's line ends at its value in the table. */
+export function chartGain(
+  { lab, period, samples, verdict }: JudgedComparison,
+  { headings }: Pick<ResolvedRun, 'headings'>,
+  first?: string,
+): GainChart | undefined {
+  const key = first !== undefined && findFigure(lab, first) ? first : verdict.charted
+  const figure = findFigure(lab, key)
+  if (!figure) return undefined
+  const { from, to } = period
+  // The axis of an open period grows in steps, so that it holds still during playback.
+  const length = period.end === 'open' ? elapsedRange(to - from, lab.sampleInterval).to : to - from
+  const view = { from: Math.max(0, from - MARGIN * length), to: from + length }
+  const step = length / POINTS
+  const time = Float64Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step)
+  const toSamples = (side: 'own' | 'other'): Samples => {
+    const read = (index: number): number => Number(samples.at(index)?.[side].outcome.figures[key])
+    const count = (index: number): number =>
+      countSince(figure, read(index), from > 0 ? read(0) : 0, period.isSinceSwitch)
+    let index = 0
+    const values = time.map((at) => {
+      while ((samples[index + 1]?.time ?? Infinity) <= at) index += 1
+      return count(index)
+    })
+    return { time, values: { [PROBE]: values }, here: { time: to, levels: { [PROBE]: count(-1) }, totals: {} } }
+  }
+  const { label, unit } = figure
+  const chart: Chart = {
+    kind: 'lines',
+    key: 'gain',
+    title: label,
+    unit: unit ? 's' : '',
+    empty: 'Nothing to compare yet.',
+    series: [{ probe: PROBE, label: headings[0] }],
+    floor: unit ? 100 : 2,
+  }
+  return { chart, otherName: headings[1], own: toSamples('own'), other: toSamples('other'), view }
+}

@@ -1,0 +1,70 @@
+// Moves a compared run to the instant at which it differs most from the other.
+import type { Millis } from '../../../base/units.ts'
+import { playSpeedOf } from '../../../contract/play.ts'
+import { findDifference } from '../../../scenario/comparison.ts'
+import { isLasting } from '../../../scenario/comparison-period.ts'
+import { isInForce, listEpisodes } from '../../../scenario/episodes.ts'
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { takeSnapshot } from '../page/snapshot.ts'
+import { useComparison } from '../session/other-run.ts'
+import { type Snapshot, useSession } from '../session/session.ts'
+import { opening } from './compare.ts'
+import { pause, seek } from './playback.ts'
+import { steerPlayback } from './simulation-connection.ts'
+import { jumpTo, playTo } from './travel.ts'
+
+/** Watch both starts this much playback before the first action. */
+const LEAD_IN: Millis = 1000
+/** It plays faster than the selected speed if it would otherwise take longer than this. */
+const MAX_REPLAY: Millis = 20_000
+
+function findShownDifference(): Millis | undefined {
+  const { downside, result } = useComparison.getState()
+  return result && findDifference(result, Infinity, downside)
+}
+
+function rememberOrigin(run: Snapshot): void {
+  opening.origin ??= { run, playing: useSession.getState().playing }
+}
+
+/** Does what `showDifference` asked for, now that the comparison has its result. */
+export function moveToDifference(run: Snapshot): void {
+  const { request } = opening
+  const { lab, loan, past } = useSession.getState()
+  opening.request = undefined
+  if (!lab || loan || request?.step !== past.at(-1)) return
+  const isDuringFault = listEpisodes(lab, run.scenario).some(
+    (episode) => isInForce(episode, run.position.time) && isLasting(lab, episode),
+  )
+  const time = isDuringFault && !request?.isForced ? undefined : findShownDifference()
+  if (time === undefined) return
+  rememberOrigin(run)
+  seek(time)
+}
+
+let watching: AbortController | undefined
+
+/** Replays both runs from just before the first action, and pauses at the difference. A change of the run ends it. */
+export async function watchBoth(): Promise<void> {
+  const { lab, past, speed } = useSession.getState()
+  const period = useComparison.getState().result?.period
+  const run = takeSnapshot()
+  if (!lab || !period || !run) return
+  rememberOrigin(run)
+  watching?.abort()
+  const controller = new AbortController()
+  watching = controller
+  const unsubscribe = useSession.subscribe((session) => (session.past !== past || session.loan) && controller.abort())
+  const from = Math.max(0, period.from - LEAD_IN * playSpeedOf(lab))
+  const to = findShownDifference() ?? period.to
+  await jumpTo({ time: from, event: LAST_EVENT })
+  const hasArrived = await playTo(
+    { time: to, event: LAST_EVENT },
+    Math.max(speed, (to - from) / MAX_REPLAY),
+    controller.signal,
+  )
+  unsubscribe()
+  // A later replay, or a borrower, now steers the run.
+  if (watching === controller && !useSession.getState().loan) steerPlayback(undefined)
+  if (hasArrived) pause()
+}

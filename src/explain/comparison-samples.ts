@@ -1,0 +1,70 @@
+// Plays copies of a comparison's two runs through its period.
+import type { Millis } from '../base/units.ts'
+import { labOf } from '../contract/derive.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { playSpeedOf } from '../contract/play.ts'
+import { readOutcome } from '../contract/without.ts'
+import { startRun } from '../experiment/condition.ts'
+import {
+  findPeriod,
+  MAX_SAMPLES,
+  type PairSample,
+  type PeriodPlan,
+  type RunSample,
+  SAMPLE_STEP,
+  type SampledPeriod,
+  toFailuresKey,
+} from '../scenario/comparison-period.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
+import { readCondition } from './caption.ts'
+
+/** Progress is reported after this many events. */
+export const SLICE = { events: 50_000 }
+/** The search for the recovery ends once it has taken this many events in one run, which is a second or two. */
+const MAX_EVENTS_AHEAD = 2_000_000
+
+/** Two runs, and the period to sample. */
+export interface SampleRequest {
+  readonly runs: readonly [own: Scenario, other: Scenario]
+  readonly plan: PeriodPlan
+}
+
+function readSample(lab: AnyLab, run: AnySimulation): RunSample {
+  if (!lab.play) throw new Error(`${lab.id} has no figures to compare.`)
+  const { kind, tone } = readCondition(lab, run)
+  const outcome = readOutcome(lab.play.without, run, lab.interceptions?.(run.world), { tone })
+  const figures = { ...outcome.figures }
+  for (const [key, { failures }] of Object.entries(lab.play.without.gains))
+    if (failures) figures[toFailuresKey(key)] = failures.read(run.world, run.params, run.now)
+  const hasLatentFault = lab.play.without.hasLatentFault?.(run.world, run.now)
+  return { outcome: { ...outcome, figures }, hasLatentFault, condition: { tone, ...(kind !== undefined && { kind }) } }
+}
+
+/** Samples both runs until their period ends, and yields the completed share. Throws if a run stops before it begins. */
+export function* samplePeriod(catalogLab: AnyLab, { plan, runs }: SampleRequest): Generator<number, SampledPeriod> {
+  const start = (scenario: Scenario) => {
+    const lab = labOf(catalogLab, scenario.params)
+    return { lab, run: startRun(lab, scenario) }
+  }
+  const own = start(runs[0])
+  const other = start(runs[1])
+  const { earliestEnd = Infinity, from, limit } = plan
+  const usualStep = SAMPLE_STEP * playSpeedOf(catalogLab)
+  // A long timer stretches only the wait for the recovery, so the incident itself keeps its detail.
+  const stepTo = (end: Millis): Millis => Math.ceil(Math.max(usualStep, (Math.min(end, limit) - from) / MAX_SAMPLES))
+  const samples: PairSample[] = []
+  let eventLimit = Infinity
+  for (let time = from; ; time = Math.min(limit, time + stepTo(Math.max(earliestEnd, time)))) {
+    for (const { run } of [own, other])
+      while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield run.now / (limit + 1)
+    const hasStopped = own.run.now < time || other.run.now < time
+    if (hasStopped && samples.length === 0) throw new Error('One of the two runs stopped before the first action.')
+    if (!hasStopped) samples.push({ time, own: readSample(own.lab, own.run), other: readSample(other.lab, other.run) })
+    const events = Math.max(own.run.number, other.run.number)
+    if (time >= earliestEnd) eventLimit = Math.min(eventLimit, events + MAX_EVENTS_AHEAD)
+    const period = findPeriod(catalogLab, plan, samples, hasStopped || events > eventLimit)
+    if (period) return { period, samples }
+    if (samples.length % 100 === 0) yield time / (limit + 1)
+  }
+}
