@@ -37,7 +37,7 @@ export interface ActionSource {
 /** What decides who is named as an action's actor. */
 export type Actors = Pick<ActionSource, 'scheduled' | 'received' | 'declared'>
 
-/** The words for one action: raised, “Load”, from 1/s to 2/s. */
+/** The words for one action, such as `['raised', '“Load”', ' from 1/s to 2/s']`. */
 type Clause = readonly [verb: string, object: string, rest: string]
 
 /** Lists the acts that the user did not make. A click in Play can coincide with an act of another preset. */
@@ -53,15 +53,18 @@ export function listPlanned({ history, lab }: ActionSource): readonly PlannedAct
 export const precedes = (own: ControlUses, others: readonly ControlUses[]): boolean =>
   others.every((uses) => Math.max(...own) < uses[0]!)
 
-/** Returns “earlier” or “also” for an action that is listed after a later one. */
+/**
+ * Marks an action that is listed after a later one. It returns `earlier ` if the action was over before all of those
+ * began, and `also ` if it overlaps them.
+ */
 function markOrder(uses: ControlUses, before: readonly ControlUses[]): string {
   if (before.length > 0 && precedes(uses, before)) return 'earlier '
   return before.some(([first = -1]) => first > uses[0]!) ? 'also ' : ''
 }
 
 /**
- * Says in one sentence what was done with some controls, by the user or by the scenario. Given the run's episodes, it
- * also says how long each lasted, and which of several is meant.
+ * Says in one sentence what was done with some controls: `You pressed “Stop C”, and earlier raised “Arrival rate” to
+ * 7/s.` Given the run's episodes, it also says how long each lasted, and which of several is meant.
  */
 export function describeActions(
   source: ActionSource,
@@ -88,6 +91,7 @@ export function describeActions(
   return `${capitalize(parts.length > 1 ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}` : parts[0]!)}.`
 }
 
+/** Tells an action that came with a link, and so was not the reader's: `the backend went down`. */
 function tellWithoutActor(source: ActionSource, uses: ControlUses, episodes: readonly Episode[]): string {
   const { declared, history, lab } = source
   const hits = describeHits(source, uses)
@@ -99,14 +103,14 @@ function tellWithoutActor(source: ActionSource, uses: ControlUses, episodes: rea
     .join(' and ')
 }
 
-/** Names some uses of a control as a noun phrase. */
+/** Names a control as a noun phrase: `changing “Write rate”` for a slider, and `“Stop C”` for a button. */
 export function nameControl(source: ActionSource, uses: ControlUses): string {
   const { history, lab } = source
   const [swing] = history.acts[uses[0]!]!.do === undefined ? listSwings(lab, history, uses) : []
   return swing ? `changing “${qualifiedLabel(getParam(lab, swing.setting))}”` : `“${nameButton(source, uses[0]!)}”`
 }
 
-/** Says which message in flight some acts dropped or delayed, if any. */
+/** Says which message in flight some acts dropped or delayed, if any. After several, it adds `(the last of 3)`. */
 export function describeHits({ history, interceptions }: ActionSource, uses: ControlUses): string | undefined {
   const hits = interceptions.filter(
     ({ event, message }) => message !== undefined && uses.some((index) => history.events[index] === event),
@@ -115,6 +119,7 @@ export function describeHits({ history, interceptions }: ActionSource, uses: Con
   return last && describeHit(last) + (hits.length > 1 ? ` (the last of ${hits.length})` : '')
 }
 
+/** Lists what was done with one control, such as `pressed “Stop C” 2 times`. `pressed` is the verb for a button. */
 function listClauses(
   source: ActionSource,
   uses: ControlUses,
@@ -160,14 +165,20 @@ function listClauses(
 const findToldStart = ({ acts }: ActHistory, { end, moves, start }: Episode): number =>
   end === undefined ? acts[moves[0]!.acts[0]!]!.at : start
 
-/** Returns the label of an act's button or, if it has other arguments, its marker. */
+/**
+ * Returns the label of an act's button, such as `Burst of calls`. If no button has its arguments, it returns the label
+ * of its marker on the timeline, such as `burst of 5`.
+ */
 export function nameButton({ history, lab }: ActionSource, index: number): string {
   const act = history.acts[index]!
   const params = readSettingsBefore(lab, history, index)
   return findButtonLabel(lab, act, lab.acts[act.do!]?.targetArgs?.(params)) ?? describeAct(lab, act, params)
 }
 
-/** Tells an episode as far as `uses` go. One that is over is told by its extreme and its length. */
+/**
+ * Tells a slider's episode up to the last of `uses`. One that is over is told by its extreme and its length: `raised
+ * “Message loss” to as much as 48% for 9.5 s`.
+ */
 function tellEpisode(source: ActionSource, episode: Episode, uses: ControlUses): readonly Clause[] {
   const { history, lab } = source
   const { acts, end = episode.start, moves, out, start } = episode
@@ -199,14 +210,19 @@ function tellEpisode(source: ActionSource, episode: Episode, uses: ControlUses):
   })
 }
 
-/** Says that a slider's last value no longer applies, if a button has changed the setting since. */
+/**
+ * Returns ` for a while` if a button has since reset the slider's setting, so that its value is not read as the present
+ * one.
+ */
 function tellOverride({ history, params }: ActionSource, { last, setting }: Swing, moved: ControlUses): string {
   const present = params?.[setting] ?? last
   const isLastMove = moved.includes(history.acts.findLastIndex(({ set = {} }) => setting in set))
   return isLastMove && present !== last ? ' for a while' : ''
 }
 
-/** Returns when a finished episode last came back to its starting value. A drag beyond that can end the episode later. */
+/**
+ * Returns when a finished episode last came back to its starting value. A drag beyond that can end the episode later.
+ */
 function findReturn({ acts }: ActHistory, { back, control, end = NaN, values }: Episode): number {
   const from = Number(values?.from)
   const isOut = (act: number): boolean =>
@@ -214,7 +230,7 @@ function findReturn({ acts }: ActHistory, { back, control, end = NaN, values }: 
   return acts[back[back.findLastIndex(isOut) + 1] ?? -1]?.at ?? end
 }
 
-/** Whether a finished episode had no value but its extreme. */
+/** Whether a finished episode held one value throughout. It is then told as `to 48%` instead of `to as much as 48%`. */
 const hasHeld = (history: ActHistory, { acts, control, values }: Episode): boolean =>
   acts.slice(0, -1).every((act) => history.acts[act]!.set?.[control] === values?.extreme)
 
@@ -229,7 +245,10 @@ function goesBackAndForth({ history, lab }: ActionSource, { acts, values }: Epis
   return way.some((dip, at) => [way.slice(0, at), way.slice(at)].every((side) => Math.max(...side) - dip >= TURN))
 }
 
-/** Tells how far a slider moved. `stopover` is a value at which it rested before its extreme. */
+/**
+ * Tells how far a slider moved: `raised “Noise” to 5% and on to 14%, then down to 7%`. `stopover`, here 5%, is a value
+ * at which it rested before its extreme.
+ */
 function tellSwing(
   { lab, omitsStart }: ActionSource,
   { extreme, from, last, setting }: Swing,
@@ -247,7 +266,7 @@ function tellSwing(
   return [param.valueNames ? 'changed' : direction, label, omitsStart ? way : ` from ${show(from)}${way}`]
 }
 
-/** Tells all values that some acts gave a setting, from the start of their first episode. */
+/** Tells a slider that went back and forth by its range: `varied “Load” between 40/s and 900/s, ending at 200/s`. */
 function tellRange({ history, lab, params }: ActionSource, first: Episode, uses: ControlUses, when: string): Clause {
   const { from, setting } = first.values!
   const param = getParam(lab, setting)

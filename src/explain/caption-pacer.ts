@@ -6,7 +6,9 @@ import { type Caption, severityOf } from '../contract/caption.ts'
 const MAX_DELAY: Millis = 900
 /** A condition is left out unless it lasts this long. */
 const MIN_DURATION: Millis = 400
-/** The longest that an outdated caption stays. It is enough for 90 characters, but the builder's can have twice as many. */
+/**
+ * The longest that an outdated caption stays. It is enough for 90 characters, but the builder's can have twice as many.
+ */
 const MAX_OUTDATED: Millis = 4500
 
 /** A caption, and the virtual time at which the run had it. */
@@ -15,16 +17,21 @@ export interface DatedCaption {
   readonly time: Millis
 }
 
-/** Whether two captions are the same sentence with other figures, so that one can replace the other while it is read. */
+/**
+ * Whether two captions are the same sentence with other figures, so that one can replace the other while it is read.
+ */
 const looksAlike = ({ caption: a }: DatedCaption, { caption: b }: DatedCaption): boolean =>
   a.kind === b.kind && a.tone === b.tone && a.variant === b.variant && a.isPast === b.isPast
 
-/** Whether a caption may be shown after the run has moved on. A lab's claim about the present would contradict its picture. */
+/**
+ * Whether a caption may be shown after the run has moved on. A lab's claim about the present would contradict its
+ * picture.
+ */
 const canBeHeld = ({ caption }: DatedCaption): boolean => caption.isPast === true || caption.variant !== undefined
 
 /**
- * Keeps each caption of a playing run until it can be read, if it stays true. Only an action, worse news or the mechanism's
- * first response cuts such a caption short. Durations are in playback time.
+ * Keeps each caption of a playing run until it can be read, if it stays true. Only an action, worse news or the
+ * mechanism's first response cuts such a caption short. Durations are in playback time.
  */
 export class CaptionPacer {
   #shown: DatedCaption

@@ -35,7 +35,10 @@ const intercepted = defineCaption(
     describeInterception({ delay: addedDelay ?? Infinity, message }),
 )
 
-/** Adds what the user just did to a message. A caption that reports harm stands alone, because it may have another cause. */
+/**
+ * Adds what the user just did to a message. A caption that reports harm stands alone, because it may have another
+ * cause.
+ */
 function withInterception(lab: AnyLab, caption: Caption, { untilRead, world }: RunState<Params, unknown>): Caption {
   const latest = lab.interceptions?.(world).at(-1)
   if (!latest) return caption
@@ -47,7 +50,9 @@ function withInterception(lab: AnyLab, caption: Caption, { untilRead, world }: R
   return joined.text.length <= MAX_CAPTION_LENGTH ? joined : caption
 }
 
-/** Adds a violated invariant or overdue requests to a caption that reports no trouble. */
+/**
+ * Adds a violated invariant, or `3 requests are overdue, with no response yet.`, to a caption that reports no trouble.
+ */
 function withHiddenTrouble(lab: AnyLab, simulation: AnySimulation, caption: Caption): Caption {
   if (!isCalm(caption)) return caption
   const broken = lab.invariants.find(

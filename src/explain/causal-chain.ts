@@ -159,7 +159,10 @@ interface Link {
   readonly cause: CausalChainEntry
 }
 
-/** Shortens a long chain by collapsing runs of one kind, and then its middle. The user's actions always stay. */
+/**
+ * Shortens a long chain. Five entries of one kind become the first, `3 more like it` and the last, and then the middle
+ * of the chain is left out. The user's actions always stay.
+ */
 function collapseRepeats(links: readonly Link[]): CausalChainEntry[] {
   if (links.length <= MAX_LINKS) return links.map(({ cause }) => cause)
   const runs: CausalChainEntry[][] = []

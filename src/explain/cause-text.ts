@@ -15,9 +15,11 @@ interface CauseSource extends ActionSource {
   readonly params: ParamValues
 }
 
+/** Puts a linking word before a sentence: `Earlier` and `You pressed it.` become `Earlier, you pressed it.` */
 export const introduce = (link: string, sentence: string): string =>
   sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`)
 
+/** Names another action that did much of the same harm: ` (changing “Write rate” also contributed)`. */
 function tellContributor(source: CauseSource, named: readonly ControlUses[], { contributor }: Harm): string {
   if (!contributor) return ''
   const name = nameControl(source, contributor.uses)
@@ -26,11 +28,11 @@ function tellContributor(source: CauseSource, named: readonly ControlUses[], { c
   return ` (${name}${when} ${contributor.isLarger ? 'accounts for more of that total' : 'also contributed'})`
 }
 
-/** Even a healthy run has requests in flight, so unserved requests are told as the number that the actions added. */
+/** Even a healthy run has requests in flight. So 24 unserved requests against the replay's 2 are told as 22. */
 const subtractBaseline = (harm: Harm): Harm =>
   harm.figure.isShortfall && !harm.isBetter && !harm.contributor ? { ...harm, own: harm.gap, other: 0 } : harm
 
-/** Tells some actions and what they changed, without a full stop. */
+/** Tells some actions and what they changed: `You pressed “Send a burst”, and as a result 14 calls were rejected`. */
 function tell(
   source: CauseSource,
   named: readonly ControlUses[],
@@ -45,7 +47,10 @@ function tell(
   return clauses.length > 0 ? `${actions}, and ${link} ${clauses.join(', but ')}` : actions
 }
 
-/** Controls that added nothing to the amount are told after it. */
+/**
+ * Tells the controls that replays hold responsible. One that added almost nothing to the harm follows it: `You raised
+ * “Request rate” to 12/s, and as a result 87 calls were rejected; also, you set “Rate limiter” to GCRA.`
+ */
 function tellCulprits(source: CauseSource, { bystanders = [], controls, harm }: Culprits): string | undefined {
   if (controls.length === 0) return undefined
   const apart = controls.filter(([first = -1]) => bystanders.flat().includes(first))
@@ -56,6 +61,9 @@ function tellCulprits(source: CauseSource, { bystanders = [], controls, harm }: 
   return `${[tell(source, main, [harm]), ...rest].join('; ')}.`
 }
 
+/**
+ * Tells the main cause, and a second one: `Also, you pressed “Fail a zone”, which would also have done harm by itself.`
+ */
 function tellBothCauses(source: CauseSource, causes: Culprits & SecondCause): ToldActions {
   const { added, controls, harm, isAlone, uses } = causes
   // A harm that both share is told once, or it would read as twice as much.
@@ -69,7 +77,9 @@ function tellBothCauses(source: CauseSource, causes: Culprits & SecondCause): To
   return { harmful, second: harmful ? introduce(precedes(uses, controls) ? 'Earlier' : 'Also', second) : second }
 }
 
-/** Tells the actions that did harm, the largest first, and the one that helped. `hadHarm` includes harm that has passed. */
+/**
+ * Tells the actions that did harm, the largest first, and the one that helped. `hadHarm` includes harm that has passed.
+ */
 export function tellCauses(source: CauseSource, causes: Causes, hadHarm: boolean): ToldActions {
   if (causes.kind === 'second') return tellBothCauses(source, causes)
   if (causes.kind === 'harmless') {

@@ -7,9 +7,9 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { Position } from '../sim/model.ts'
 import { SeekableRun } from '../sim/seekable-run.ts'
-import { findDecidingSetting } from './account/setting.ts'
 import { type Answer, type ComparedPeriod, findAnswer } from './answer.ts'
 import { SLICE } from './comparison-samples.ts'
+import { findDecidingSetting } from './incident/setting.ts'
 import type { Incident } from './types.ts'
 
 /** The incident that a last beat compares. */

@@ -27,8 +27,8 @@ function findResponse(recorded: RecordedRun): TakenArrow | undefined {
 }
 
 /**
- * Picks the arrow of a user's design that Why explains in place of its latest step, which is usually routine: the one that
- * the model recorded as doing harm, or else its response to the user's actions.
+ * Picks the arrow of a user's design that Why explains in place of its latest step, which is usually routine: the one
+ * that the model recorded as doing harm, or else its response to the user's actions.
  */
 export function findDecisiveArrow(recorded: RecordedRun, caption: Caption): TakenArrow | undefined {
   if (!hasKind(caption, DESIGN)) return undefined

@@ -25,7 +25,9 @@ export interface Effect {
   readonly figure?: string | undefined
 }
 
-/** A figure by which an effect is weighed, and the share of it that a cause must account for in each of some periods. */
+/**
+ * A figure by which an effect is weighed, and the share of it that a cause must account for in each of some periods.
+ */
 export interface Measure {
   readonly key: string
   readonly figure: Figure

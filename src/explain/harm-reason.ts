@@ -1,9 +1,9 @@
 // A run that has recovered no longer shows why callers were harmed, so this reads the reason at the time of the harm.
 import type { Position } from '../sim/model.ts'
-import { findFastest, listRises } from './account/harm.ts'
 import { blamesControl, findUntested } from './counterfactual/replay-set.ts'
 import { listFigures } from './effect.ts'
-import { type Finding, readAccountAt } from './investigation.ts'
+import { findFastest, listRises } from './incident/harm.ts'
+import { type Investigation, readAccountAt } from './investigation.ts'
 import type { RecordedRun } from './recorded-run.ts'
 
 /**
@@ -12,7 +12,7 @@ import type { RecordedRun } from './recorded-run.ts'
  */
 function findWorstMoment(
   recorded: RecordedRun,
-  { causes, episodes }: Finding,
+  { causes, episodes }: Investigation,
   culprits: readonly number[],
 ): Position | undefined {
   const { history, lab, run } = recorded
@@ -24,11 +24,17 @@ function findWorstMoment(
   return figure && findFastest(listRises(recorded, figure, from, (next?.start ?? run.simulation.now) - 1))?.position
 }
 
-/** Gives the reason for harm that is over: the recorded cause that blames a tested culprit, or else the rule that applied. */
-export function* tellHarmReason(recorded: RecordedRun, finding: Finding): Generator<number, string | undefined> {
-  const { bystanders = [], controls } = finding.causes
+/**
+ * Gives the reason for harm that is over: `At the worst moment: An outlier added 30% to one reading.` It prefers a
+ * recorded cause that blames one of the tested actions to the rule that applied.
+ */
+export function* tellHarmReason(
+  recorded: RecordedRun,
+  investigation: Investigation,
+): Generator<number, string | undefined> {
+  const { bystanders = [], controls } = investigation.causes
   const culprits = controls.flat().filter((act) => !bystanders.flat().includes(act))
-  const position = culprits.length > 0 && findWorstMoment(recorded, finding, culprits)
+  const position = culprits.length > 0 && findWorstMoment(recorded, investigation, culprits)
   if (!position) return undefined
   const { account } = yield* readAccountAt(recorded, position)
   const causes = account?.causes?.flatMap((each) => each ?? []) ?? []

@@ -34,7 +34,7 @@ export interface Question {
 }
 
 /** What replays found out about an effect. */
-export interface Finding {
+export interface Investigation {
   readonly journal: Journal
   /** The run just after the event or, without one, where the question was asked. */
   readonly replayed: Replayed
@@ -54,7 +54,7 @@ function* readAccount(
   present: AnySimulation,
   { caption, part, step, event: chosen }: Question,
   journalEvents = JOURNAL_EVENTS,
-): Generator<number, Omit<Finding, 'causes' | 'episodes'> | undefined> {
+): Generator<number, Omit<Investigation, 'causes' | 'episodes'> | undefined> {
   const { budget, lab, run } = inspected
   const { position: asked, tally } = present
   const event = part === undefined ? asked.event : (chosen ?? tally.lastEvent[part] ?? 0)
@@ -73,7 +73,11 @@ function* readAccount(
   if (!taken) copy.advance(asked)
   const occurrence = taken && toOccurrence(lab, taken, copy.now)
   const inquiry = createInquiry(inspected, present, journal, replayed, occurrence, caption)
-  const explanations = selectExplanations<Finding['explanations'][number]>(lab.explanations ?? [], caption, taken?.part)
+  const explanations = selectExplanations<Investigation['explanations'][number]>(
+    lab.explanations ?? [],
+    caption,
+    taken?.part,
+  )
   let account: Account | undefined
   for (const explanation of explanations) account ??= explanation.account?.(inquiry)
   return { journal, replayed, taken, occurrence, explanations, account }
@@ -95,7 +99,7 @@ export function* readAccountAt(
 }
 
 /** Replays an effect's event, and tests its causes. Returns undefined if there is nothing to explain. */
-export function* investigate(inspected: Inspected, question: Question): Generator<number, Finding | undefined> {
+export function* investigate(inspected: Inspected, question: Question): Generator<number, Investigation | undefined> {
   const { history, lab, run } = inspected
   const read = yield* readAccount(inspected, run.simulation, question)
   if (!read) return undefined

@@ -22,7 +22,7 @@ export interface LoggedCaption {
 }
 
 /** The values of the log's figures at one position. */
-export interface Reading {
+export interface FigureSample {
   readonly position: Position
   readonly values: readonly number[]
   readonly extent: Caption['extent']
@@ -36,7 +36,7 @@ export class MomentLog {
   readonly #period: Millis
   readonly figures: readonly Figure[]
   captions: LoggedCaption[] = []
-  readings: Reading[] = []
+  readings: FigureSample[] = []
 
   constructor(lab: AnyLab, simulation: AnySimulation) {
     this.#lab = lab

@@ -10,10 +10,10 @@ import type { Figure } from '../contract/without.ts'
 import { listSwings } from '../scenario/episode-text.ts'
 import { type EpisodeMove, listMoves } from '../scenario/episodes.ts'
 import type { Position } from '../sim/model.ts'
-import { listTroubles, type Trouble } from './account/troubles.ts'
 import { listEpisodesUpTo } from './act-history.ts'
 import { type ActionSource, describeActions } from './action-text.ts'
-import type { MomentLog, Reading } from './moment-log.ts'
+import { listTroubles, type Trouble } from './incident/troubles.ts'
+import type { FigureSample, MomentLog } from './moment-log.ts'
 import type { Routine } from './routine.ts'
 import type { Moment } from './types.ts'
 
@@ -53,7 +53,7 @@ export interface MomentSource extends ActionSource {
 
 export const comparePositions = (a: Position, b: Position): number => a.time - b.time || a.event - b.event
 
-/** Lists the moves of each episode. Frequent repeats of an action are folded into its first. */
+/** Lists each press and drag. Three or more equal ones share a line, which ends in `(4 times, last at 00:12.0)`. */
 function listActions(source: MomentSource): readonly Moment[] {
   const { history, lab } = source
   const { acts, events } = history
@@ -84,7 +84,7 @@ function listToldTroubles({ end, history, lab, log }: MomentSource): readonly Tr
   return listTroubles(lab, log, end.time).filter((each) => each.length >= MIN_HARM * playSpeedOf(lab) || !each.end)
 }
 
-/** Tells an occurrence with the values and settings that applied then. */
+/** Fills a part's template with the values and settings that applied when it occurred, and makes a sentence of it. */
 function describeEvent(lab: AnyLab, { numbers, params, part }: LoggedEvent): string {
   const text = partTextFor(lab, part, params as ParamValues)
   const template = text.message ?? text.reason ?? text.description
@@ -92,7 +92,7 @@ function describeEvent(lab: AnyLab, { numbers, params, part }: LoggedEvent): str
   return sentence.endsWith('.') ? sentence : `${sentence}.`
 }
 
-/** Tells the first of some repeats, whose time the line has, and counts them. */
+/** Tells the first of several occurrences of a part, and ends the sentence with their count: `(first of 12)`. */
 function describeRepeats(lab: AnyLab, repeats: Group<LoggedEvent>): string {
   const firstText = describeEvent(lab, repeats[0])
   if (repeats.length === 1) return firstText
@@ -136,11 +136,14 @@ function listEvents(
 
 type FigureTest = (figure: Figure) => boolean
 
-/** Tells the totals of the first figure that rose between two readings, and of the other that rose most. */
+/**
+ * Tells the totals of the first figure that rose between two readings, and of the other that rose most: `By 00:09.0, 11
+ * callers waited for a timeout, and 26 calls were rejected.`
+ */
 function describeHarm(
   { lab, log }: MomentSource,
-  before: Reading,
-  reading: Reading,
+  before: FigureSample,
+  reading: FigureSample,
   isTold: FigureTest,
 ): string | undefined {
   const [first, ...others] = log.figures.flatMap((figure, index) => {
@@ -161,20 +164,23 @@ function describeHarm(
 /** Tells the harm of a period where it first showed, with the amount at the last of its readings. */
 function listHarm(
   source: MomentSource,
-  before: Reading | undefined,
-  readings: readonly Reading[],
+  before: FigureSample | undefined,
+  readings: readonly FigureSample[],
   isTold: FigureTest,
 ): readonly Moment[] {
-  const tell = (reading: Reading | undefined) => before && reading && describeHarm(source, before, reading, isTold)
+  const tell = (reading: FigureSample | undefined) => before && reading && describeHarm(source, before, reading, isTold)
   const text = tell(readings.at(-1))
   if (!text) return []
   const onset = readings.find(tell)!
   return [{ kind: 'harm', position: onset.position, tone: 'caution', text }]
 }
 
-/** Tells how far the trouble of a period went, if the captions measure that and it grew. */
-function listExtent(before: Reading | undefined, readings: readonly Reading[]): readonly Moment[] {
-  const sizeOf = (reading: Reading | undefined): number => reading?.extent?.size ?? 0
+/**
+ * Tells the largest `extent` that a caption reported in a period, if it grew. That is trouble which no total shows:
+ * `By 01:10.0, the count had swung between 0 and 200 instances.`
+ */
+function listExtent(before: FigureSample | undefined, readings: readonly FigureSample[]): readonly Moment[] {
+  const sizeOf = (reading: FigureSample | undefined): number => reading?.extent?.size ?? 0
   const onset = readings.find((reading) => sizeOf(reading) > sizeOf(before))
   if (!onset) return []
   const { extent, position } = readings.reduce((most, each) => (sizeOf(each) > sizeOf(most) ? each : most))

@@ -2,9 +2,9 @@
 
 import { findSelector } from '../contract/timeline.ts'
 import type { Figure } from '../contract/without.ts'
-import { findIncidentSpan } from './account/span.ts'
 import type { Causes, Harm } from './counterfactual/causes.ts'
 import { isCumulative } from './effect.ts'
+import { findIncidentSpan } from './incident/span.ts'
 import type { RecordedRun } from './recorded-run.ts'
 import { copyAt } from './transition-search.ts'
 
@@ -21,7 +21,9 @@ function mapAmounts(causes: Causes, change: (amount: Harm) => Harm): Causes {
 export const countOnlyFailures = (causes: Causes): Causes =>
   mapAmounts(causes, (amount) => ({ ...amount, ...amount.inFailures }))
 
-/** Takes off what a run and its replay had both counted earlier: 181 instead of 106 becomes 85 instead of 10 after 96. */
+/**
+ * Takes off what a run and its replay had both counted earlier: 181 instead of 106 becomes 85 instead of 10 after 96.
+ */
 export function subtractEarlier(amount: Harm, read: (figure: Figure) => number): Harm {
   const { figure, other, own } = amount
   // A shortfall falls again when waiting requests succeed.

@@ -20,7 +20,9 @@ const MAX_EVENTS = 200_000
 const MAX_MEASURED_EVENTS = 60_000
 /** A run of at most this many events is replayed whole, however many replays it needs. */
 const SHORT_RUN = 20_000
-/** Any change reshuffles chance events, so an effect is measured from this much playback before it to this much after. */
+/**
+ * Any change reshuffles chance events, so an effect is measured from this much playback before it to this much after.
+ */
 const PERIOD = { before: 3000, after: 6000 }
 
 type Plan = readonly Intervention<unknown, unknown>[]
@@ -111,8 +113,8 @@ export type PeriodAmounts = Pick<Amounts, 'recent' | 'total'>
 export const canReplayWhole = ({ event }: Position): boolean => event <= MAX_MEASURED_EVENTS
 
 /**
- * Measures the run, or a replay with a removal, from `since` to `position`. A replay begins at the start if it can afford to.
- * Returns undefined if it needs too many events.
+ * Measures the run, or a replay with a removal, from `since` to `position`. A replay begins at the start if it can
+ * afford to. Returns undefined if it needs too many events.
  */
 export function* measureReplay(
   inspected: Inspected,

@@ -28,8 +28,8 @@ function findOverviewDiagram(lab: AnyLab, { world, params, now }: AnySimulation)
 }
 
 /**
- * Follows the diagram that is visible at `start`. The Overview's changes with the settings and during an incident, unless
- * it `isFixed`, as in a lesson.
+ * Follows the diagram that is visible at `start`. The Overview's changes with the settings and during an incident,
+ * unless it `isFixed`, as in a lesson.
  */
 export function trackStepParts(
   lab: AnyLab,
@@ -66,7 +66,9 @@ export function listStepParts(lab: AnyLab, params: ParamValues, visible: Visible
   }
 }
 
-/** Whether an edge leads to an outcome. A data store is none, and in a flowchart without outcomes every edge is a step. */
+/**
+ * Whether an edge leads to an outcome. A data store is none, and in a flowchart without outcomes every edge is a step.
+ */
 function endsPath({ edges, nodes }: Flow, key: string): boolean {
   const isOutcome = (name: string): boolean => {
     const { endsStep, shape } = nodes[name]!

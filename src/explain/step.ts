@@ -95,7 +95,10 @@ export function* describeStep(
   return { ...toStep(lab, main, replayed), ...trace(lab, own, main, replayed, parts.diagram?.compact), reason }
 }
 
-/** One arrow in the words of a step's line. The title names the actor that the reason refers to. */
+/**
+ * One arrow in the words of a step's line: `Client 3: Waiting → Holding` and `It got token 112.` The title names the
+ * actor that the reason refers to.
+ */
 export interface ToldMove {
   readonly title: string
   readonly reason: string
@@ -112,7 +115,7 @@ export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): ToldMov
   return { title: formatStepTitle({ ...step, ...trace(lab, [move], move, replayed) }), reason: move.reason }
 }
 
-/** Names a flowchart's subject, and the node that its last edge leads to. */
+/** Names a flowchart's subject and the node that its last edge leads to, such as `Request 214` and `Failed`. */
 function titlePath(flow: Flow, key: string, actor: string | undefined, subject: number) {
   const edge = flow.edges[key]!
   const { label, outcome } = flow.nodes[edge.to]!

@@ -37,7 +37,10 @@ interface ForwardStep {
   readonly view: string
 }
 
-/** The steps that led to each run's position. A search could return to another of several repeats than the one that was left. */
+/**
+ * The steps that led to each run's position. A search could return to another of several repeats than the one that was
+ * left.
+ */
 const trails = new WeakMap<AnySeekableRun, ForwardStep[]>()
 
 const NO_PREVIOUS = 'No previous transition.'

@@ -6,7 +6,7 @@ import type { CausalChainEntry, TracedCause } from '../contract/system/tracing.t
 import type { Tone } from '../machine/part.ts'
 import type { OtherRun } from '../scenario/scenario.ts'
 import type { Position } from '../sim/model.ts'
-import type { HarmPeriod } from './account/harm.ts'
+import type { HarmPeriod } from './incident/harm.ts'
 
 /** One line of what happened in a run, as the CLI and the API list it. */
 export interface Moment {

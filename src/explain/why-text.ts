@@ -10,19 +10,19 @@ type Sentence = string | undefined
 
 /** Every sentence that an answer could have. */
 export interface AnswerParts extends ToldActions {
-  /** The recorded reason for the event that was asked about. */
+  /** The recorded reason for the event that was asked about: `5 of the last 10 calls failed.` */
   readonly rule?: Sentence
-  /** The recorded cause of the harm. */
+  /** The recorded cause of the harm: `Calls failed because the backend was down.` */
   readonly cause?: Sentence
   /** Set if the cause says what the action's name does not. A rise in load does not say which limit it exceeded. */
   readonly needsCause?: boolean
   /** Set if the cause is that of the event that was asked about, and not of harm that is over. */
   readonly isCauseOfEvent?: boolean
-  /** How things stand now, if that has changed since the event. */
+  /** How things stand now, if that has changed since the event: `The breaker is now half-open.` */
   readonly present?: Sentence
-  /** The lab's sentence on the setting that decided the incident. */
+  /** The lab's sentence on the setting that decided the incident: `The count stopped at its maximum of 105.` */
   readonly setting?: Sentence
-  /** Without such a sentence: the result of the replay that tested that setting. */
+  /** Replaces `setting` if the lab has no sentence: `With “TTL” at 5 s, a replay avoids most of the harm.` */
   readonly replayedSetting?: Sentence
   /** Set if some actions were too far back to test. */
   readonly isUntested?: boolean

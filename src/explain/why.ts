@@ -6,11 +6,6 @@ import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import { formatStepTitle, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
-
-import { type HarmCourse, toHarmPeriod } from './account/harm.ts'
-import { type IncidentOutline, outlineIncident } from './account/outline.ts'
-import { type DecidingSetting, findDecidingSetting } from './account/setting.ts'
-import { nameReplayedSettings } from './account/setting-text.ts'
 import type { ControlUses } from './act-history.ts'
 import type { Actors } from './action-text.ts'
 import { readCaption } from './caption.ts'
@@ -19,7 +14,11 @@ import { introduce, type ToldActions, tellCauses } from './cause-text.ts'
 import type { Causes, Harm } from './counterfactual/causes.ts'
 import { findDecisiveArrow } from './design-arrow.ts'
 import { tellHarmReason } from './harm-reason.ts'
-import { type Finding, investigate, type Question } from './investigation.ts'
+import { type HarmCourse, toHarmPeriod } from './incident/harm.ts'
+import { type DecidingSetting, findDecidingSetting } from './incident/setting.ts'
+import { nameReplayedSettings } from './incident/setting-text.ts'
+import { type IncidentSummary, summarizeIncident } from './incident/summary.ts'
+import { type Investigation, investigate, type Question } from './investigation.ts'
 import { MIN_CALM } from './moment-log.ts'
 import { countFromIncident, countOnlyFailures } from './quoted-amounts.ts'
 import { findRoutine, type RecordedRun, toActionSource } from './recorded-run.ts'
@@ -55,14 +54,14 @@ function toQuestion(recorded: RecordedRun, { event, part, step }: WhyQuery): [Qu
   ]
 }
 
-/** Words unserved requests as “in flight” while none has failed. */
+/** While no request has failed, words unserved ones as `3 requests were in flight` instead of as failed or waiting. */
 function markPending({ run: { simulation } }: RecordedRun, harm: Harm): Harm {
   const { failures, pendingText } = harm.figure
   const isPending = pendingText && failures?.read(simulation.world, simulation.params, simulation.now) === 0
   return isPending ? { ...harm, figure: { ...harm.figure, shortfallText: pendingText } } : harm
 }
 
-/** Qualifies a fix that gained nothing, because it came only after the harm had stopped. */
+/** Adds `, but the harm had stopped by 00:12.0` to a fix that gained nothing because it came too late. */
 function markLateFix({ history }: RecordedRun, causes: Causes, harm: HarmCourse | undefined, helpful: string): string {
   if (causes.kind !== 'fix' || causes.differences.length > 0 || !harm?.stopped) return helpful
   // Harm that comes in waves may only have paused when the action came.
@@ -82,8 +81,11 @@ function hasCountedHarm(recorded: RecordedRun): boolean {
   )
 }
 
-/** Whether the culprits ended a while ago. Told plainly, they would read as the cause of the sentence before them. */
-function areLongOver({ lab, run }: RecordedRun, { causes, episodes }: Finding): boolean {
+/**
+ * Whether the named actions ended a while ago. Their sentence then begins with `Earlier,`, or it would read as the
+ * cause of the sentence before it.
+ */
+function areLongOver({ lab, run }: RecordedRun, { causes, episodes }: Investigation): boolean {
   const named = episodes.filter(({ peak }) => causes.controls.flat().includes(peak))
   const isOver = ({ end = Infinity }): boolean => run.simulation.now - end >= MIN_CALM * playSpeedOf(lab)
   return causes.kind === 'plain' && named.length > 0 && named.every(isOver)
@@ -92,7 +94,7 @@ function areLongOver({ lab, run }: RecordedRun, { causes, episodes }: Finding): 
 /** Returns the sentences that name the actions behind the harm, such as `You pressed “Take backend down”.` */
 function tellTestedActions(
   recorded: RecordedRun,
-  { causes, episodes }: Finding,
+  { causes, episodes }: Investigation,
   harm: HarmCourse | undefined,
   actors: Actors,
 ): ToldActions {
@@ -112,7 +114,7 @@ const listNamedUses = (causes: Causes): readonly ControlUses[] => [
 function* findFurtherSetting(
   recorded: RecordedRun,
   causes: Causes,
-  { harm, span }: Partial<IncidentOutline>,
+  { harm, span }: Partial<IncidentSummary>,
 ): Generator<number, DecidingSetting | undefined> {
   const { run } = recorded
   const period = span && harm && toHarmPeriod(harm, span.start, run.simulation.position)
@@ -127,23 +129,26 @@ function* findFurtherSetting(
   return named.some((name) => name in (setting?.set ?? {})) ? undefined : setting
 }
 
-/** Gives the recorded reason for the event that was asked about, and the recorded cause of the harm. */
+/**
+ * Gives the recorded reason for the event that was asked about, such as `2 probes succeeded, so the breaker closed.`,
+ * and the recorded cause of the harm, such as `Calls failed because the backend was down.`
+ */
 function* tellReasons(
   recorded: RecordedRun,
-  finding: Finding,
+  investigation: Investigation,
   { caption, event, step }: Question,
   move: ToldMove | undefined,
 ): Generator<number, AnswerParts> {
-  const { account, causes } = finding
+  const { account, causes } = investigation
   const isOver = caption !== undefined && isCalm(caption)
   // A reason such as “It timed out” needs its title to say what “it” is. A step already shows that title.
   const told = move && (step ? move.reason : `${move.title}. ${move.reason}`)
   // A design's decisive arrow is not the caption's event, and without its time would contradict the present state.
   const isEarlier = caption !== undefined && event !== caption.event?.event
-  const reason = told && isEarlier ? `At ${formatEventTime(finding.replayed.simulation.now)}: ${told}` : told
+  const reason = told && isEarlier ? `At ${formatEventTime(investigation.replayed.simulation.now)}: ${told}` : told
   return {
     rule: account?.rule ?? reason,
-    cause: causes.cause?.text ?? (isOver ? yield* tellHarmReason(recorded, finding) : undefined),
+    cause: causes.cause?.text ?? (isOver ? yield* tellHarmReason(recorded, investigation) : undefined),
     needsCause: causes.blamesLoad || !account?.rule,
     isCauseOfEvent: causes.cause !== undefined,
     present: account?.present,
@@ -152,11 +157,11 @@ function* tellReasons(
 }
 
 /** Returns the act that stands for a control: the press or the extreme of its last episode that is named. */
-const findPeak = (episodes: Finding['episodes'], uses: ControlUses): number =>
+const findPeak = (episodes: Investigation['episodes'], uses: ControlUses): number =>
   episodes.findLast(({ peak }) => uses.includes(peak))?.peak ?? uses.at(-1)!
 
 /** Returns, as data, the causes that an answer names. */
-function describeCauses({ causes, episodes }: Finding, account: readonly string[]): Partial<WhyExplanation> {
+function describeCauses({ causes, episodes }: Investigation, account: readonly string[]): Partial<WhyExplanation> {
   return {
     causalActs: causes.controls.map((uses) => findPeak(episodes, uses)),
     blames: causes.cause && account.includes(causes.cause.text) ? causes.cause.blames : [],
@@ -165,14 +170,14 @@ function describeCauses({ causes, episodes }: Finding, account: readonly string[
   }
 }
 
-const tellEvent = (lab: AnyLab, { replayed, taken }: Finding, step: Step | undefined): ToldMove | undefined =>
+const tellEvent = (lab: AnyLab, { replayed, taken }: Investigation, step: Step | undefined): ToldMove | undefined =>
   taken && (step ? { title: formatStepTitle(step), reason: step.reason } : tellMove(lab, taken, replayed))
 
-/** Returns the guard, evidence and recorded causes of the finding's event. */
+/** Returns the guard, evidence and recorded causes of the investigation's event. */
 function describeOccurrence(
   { history, lab, run }: RecordedRun,
-  { causes, episodes, explanations, journal, replayed: { simulation: copy } }: Finding,
-  occurrence: NonNullable<Finding['occurrence']>,
+  { causes, episodes, explanations, journal, replayed: { simulation: copy } }: Investigation,
+  occurrence: NonNullable<Investigation['occurrence']>,
   move: ToldMove,
   isStandIn: boolean,
 ): NonNullable<WhyExplanation['taken']> {
@@ -203,18 +208,18 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const [question, subject] = toQuestion(recorded, query)
   if (question.part === -1) return { part: query.part }
   const part = lab.partRegistry.names[question.part ?? -1]
-  const finding = yield* investigate(recorded, question)
-  if (!finding) return { subject, part }
-  const { causes, occurrence } = finding
+  const investigation = yield* investigate(recorded, question)
+  if (!investigation) return { subject, part }
+  const { causes, occurrence } = investigation
   // A question about one step or arrow is not about the incident.
-  const outline: Partial<IncidentOutline> = question.caption ? outlineIncident(recorded, run.simulation.now) : {}
-  const setting = yield* findFurtherSetting(recorded, causes, outline)
-  const move = tellEvent(lab, finding, question.step)
+  const summary: Partial<IncidentSummary> = question.caption ? summarizeIncident(recorded, run.simulation.now) : {}
+  const setting = yield* findFurtherSetting(recorded, causes, summary)
+  const move = tellEvent(lab, investigation, question.step)
   const isRunCalm = question.caption && isCalm(question.caption)
   const counted = yield* countFromIncident(recorded, isRunCalm ? countOnlyFailures(causes) : causes)
-  const told = tellTestedActions(recorded, { ...finding, causes: counted }, outline.harm, query)
-  const reasons = yield* tellReasons(recorded, finding, question, move)
-  const isPast = question.caption && reasons.rule && areLongOver(recorded, finding)
+  const told = tellTestedActions(recorded, { ...investigation, causes: counted }, summary.harm, query)
+  const reasons = yield* tellReasons(recorded, investigation, question, move)
+  const isPast = question.caption && reasons.rule && areLongOver(recorded, investigation)
   const account = composeAnswer({
     ...reasons,
     ...told,
@@ -226,9 +231,9 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
         : undefined,
   })
   const named = told.second && !account.includes(told.second) ? causes.controls : listNamedUses(causes)
-  const comparisons = listComparisons(lab, finding.episodes, named, setting)
-  const answer = { subject, account, comparisons, ...describeCauses(finding, account) }
+  const comparisons = listComparisons(lab, investigation.episodes, named, setting)
+  const answer = { subject, account, comparisons, ...describeCauses(investigation, account) }
   if (!occurrence || !move) return { ...answer, part: undefined }
   const isStandIn = question.caption?.event?.isStandIn === true
-  return { ...answer, part, taken: describeOccurrence(recorded, finding, occurrence, move, isStandIn) }
+  return { ...answer, part, taken: describeOccurrence(recorded, investigation, occurrence, move, isStandIn) }
 }

@@ -6,10 +6,10 @@ import { findSelector } from '../contract/timeline.ts'
 import { readOutcome } from '../contract/without.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
-import { outlineIncident } from '../explain/account/outline.ts'
-import { listTroubles } from '../explain/account/troubles.ts'
 import { readCaption } from '../explain/caption.ts'
 import { readProgress } from '../explain/hint/progress.ts'
+import { summarizeIncident } from '../explain/incident/summary.ts'
+import { listTroubles } from '../explain/incident/troubles.ts'
 import type { RecordedRun } from '../explain/recorded-run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { AnySeekableRun } from '../sim/seekable-run.ts'
@@ -85,7 +85,7 @@ export function buildFrame(
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
     ...(without ? { outcome: readOutcome(without, simulation, lab.interceptions?.(simulation.world), caption) } : {}),
     ...(recorder.experiment && {
-      experiment: readProgress(recorder.experiment, (time) => outlineIncident(recorded, time)),
+      experiment: readProgress(recorder.experiment, (time) => summarizeIncident(recorded, time)),
     }),
     ...(hasIncident(running) && { hasIncident: true }),
     behind: done.behind ?? false,

@@ -1,12 +1,12 @@
 // How an incident is found in a run's log. The logs are written out, so nothing is simulated.
 import { describe, expect, test } from 'vitest'
 import type { PlannedAct } from '../../src/contract/preset.ts'
-import { listActions } from '../../src/explain/account/actions.ts'
-import { toHarmPeriod, traceHarm } from '../../src/explain/account/harm.ts'
-import { outlineIncident } from '../../src/explain/account/outline.ts'
-import { findIncidentSpan } from '../../src/explain/account/span.ts'
-import { listTroubles, selectTroubles } from '../../src/explain/account/troubles.ts'
 import { listToldFigures } from '../../src/explain/effect.ts'
+import { listActions } from '../../src/explain/incident/actions.ts'
+import { toHarmPeriod, traceHarm } from '../../src/explain/incident/harm.ts'
+import { findIncidentSpan } from '../../src/explain/incident/span.ts'
+import { summarizeIncident } from '../../src/explain/incident/summary.ts'
+import { listTroubles, selectTroubles } from '../../src/explain/incident/troubles.ts'
 import type { RecordedRun } from '../../src/explain/recorded-run.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { parseActs } from '../../src/scenario/act-text.ts'
@@ -229,7 +229,7 @@ test.each([
   ['nothing, without an action', '', undefined],
 ])('harm at 3 s is counted under %s', (_, acts, control) => {
   const recorded = record({ acts, tones: '2000:failed', totals: { 3000: [5, 0] } })
-  expect(outlineIncident(recorded, 9000).mainEpisode?.episode.control).toBe(control)
+  expect(summarizeIncident(recorded, 9000).mainEpisode?.episode.control).toBe(control)
 })
 
 const rate = (text: string): string => text.replaceAll(':', ':arrivalRate=')

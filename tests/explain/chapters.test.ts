@@ -9,7 +9,9 @@ import {
 } from '../../src/app/state/run/walkthrough/chapters.ts'
 import { describeTotal } from '../../src/contract/beats.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
-import { listActions } from '../../src/explain/account/actions.ts'
+import { fitsBeat, tellAction } from '../../src/explain/beats/action-beat.ts'
+import { tellUnusualSettings } from '../../src/explain/beats/circumstances.ts'
+import { listActions } from '../../src/explain/incident/actions.ts'
 import {
   findMainChapter,
   findMostHarmful,
@@ -18,13 +20,11 @@ import {
   type RuleMatch,
   selectEvents,
   selectInForce,
-} from '../../src/explain/account/chapters.ts'
-import type { Rise } from '../../src/explain/account/harm.ts'
-import { findMainEpisode } from '../../src/explain/account/main-episode.ts'
-import { selectSavings } from '../../src/explain/account/savings.ts'
-import type { Trouble } from '../../src/explain/account/troubles.ts'
-import { fitsBeat, tellAction } from '../../src/explain/beats/action-beat.ts'
-import { tellUnusualSettings } from '../../src/explain/beats/circumstances.ts'
+} from '../../src/explain/incident/chapters.ts'
+import type { Rise } from '../../src/explain/incident/harm.ts'
+import { findMainEpisode } from '../../src/explain/incident/main-episode.ts'
+import { selectSavings } from '../../src/explain/incident/savings.ts'
+import type { Trouble } from '../../src/explain/incident/troubles.ts'
 import type { Beat, Chapter } from '../../src/explain/types.ts'
 import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
 import { parseActs } from '../../src/scenario/act-text.ts'

@@ -18,7 +18,9 @@ interface Foldable {
 const isCalm = ({ tone }: Beat): boolean => tone === 'fine' || tone === 'idle'
 const isEvent = ({ role }: Beat): boolean => role === 'harm' || role === 'response'
 
-/** “Node n5 waited 2 s” repeats “Node n7 waited 1.5 s”, and “B won” repeats “C won”. Another reason makes a new event. */
+/**
+ * “Node n5 waited 2 s” repeats “Node n7 waited 1.5 s”, and “B won” repeats “C won”. Another reason makes a new event.
+ */
 const toPattern = (text: string): string => text.replaceAll(/\S*\d\S*|\b[A-Z]\b/g, '')
 
 function endAlike(earlier: Chapter | undefined, later: Chapter): boolean {
@@ -27,9 +29,9 @@ function endAlike(earlier: Chapter | undefined, later: Chapter): boolean {
 }
 
 /**
- * Tells an action and its outcome in one beat, which stands at the outcome: `You stopped C. 7 requests have failed since
- * this fault.` If that is too long, a harmless outcome is cut to its title, and a harmful one displaces the explanation
- * of the control.
+ * Tells an action and its outcome in one beat, which stands at the outcome: `You stopped C. 7 requests have failed
+ * since this fault.` If that is too long, a harmless outcome is cut to its title, and a harmful one displaces the
+ * explanation of the control.
  */
 function joinWithOutcome(action: Beat, outcome: Beat, note: string | undefined, isHarmless: boolean): Beat {
   const starts = [action.text, ...(note ? [`${action.title} ${note}`] : []), action.title]
@@ -42,8 +44,8 @@ function joinWithOutcome(action: Beat, outcome: Beat, note: string | undefined, 
 }
 
 /**
- * Folds a chapter's repeated events into its outcome. If no event is left, the outcome joins the action. An outcome that is
- * harmless or unchanged adds little to the last event, which takes its place.
+ * Folds a chapter's repeated events into its outcome. If no event is left, the outcome joins the action. An outcome
+ * that is harmless or unchanged adds little to the last event, which takes its place.
  */
 function abridgeChapter(chapter: Chapter, { isHarmless, isLast, isUnchanged, repeats }: Foldable): Chapter {
   const [action, ...events] = chapter.beats.filter((beat) => !repeats.includes(beat))

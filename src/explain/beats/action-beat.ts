@@ -1,6 +1,6 @@
 import { capitalize } from '../../base/units.ts'
 import type { Position } from '../../sim/model.ts'
-import type { Action } from '../account/actions.ts'
+import type { Action } from '../incident/actions.ts'
 import { comparePositions } from '../moments.ts'
 import type { Beat } from '../types.ts'
 
@@ -13,14 +13,14 @@ export interface ActionWording {
   readonly happened: string
   /** For this reader: "you took the backend down". */
   readonly done: string
-  /** The same, while a drag is still under way. */
+  /** For a drag that is still under way: "you began raising “Load” to 40/s". */
   readonly begun: string
-  /** A sentence on what its control stands for. */
+  /** What its control stands for: "That is how often users call the backend." */
   readonly meaning: string | undefined
   readonly object: string | undefined
 }
 
-/** Whether a text is short enough for a beat. */
+/** Whether a text is short enough for a beat. `1,000.5` counts as one number, and the 3 of `n3` as none. */
 export const fitsBeat = (text: string): boolean =>
   text.split(/\s+/).length <= MAX_WORDS && (text.match(/\b\d[\d.,]*/g) ?? []).length <= MAX_NUMBERS
 
@@ -28,7 +28,10 @@ export const fitsBeat = (text: string): boolean =>
 export const appendFitting = (first: string, ...further: readonly (string | undefined)[]): string =>
   further.reduce<string>((text, next) => (next && fitsBeat(`${text} ${next}`) ? `${text} ${next}` : text), first)
 
-/** Tells an action, and then its circumstances. A drag that is still under way at the `next` beat is told as begun. */
+/**
+ * Tells an action, and then its circumstances: `You made a pod hang. Still in force: “Database down”.` A drag that is
+ * still under way at the `next` beat is told as begun.
+ */
 export function tellAction(
   { positions }: Pick<Action, 'positions'>,
   { begun, done, meaning, object }: ActionWording,

@@ -7,8 +7,8 @@ import type { Swing } from '../../scenario/episode-text.ts'
 import type { Episode } from '../../scenario/episodes.ts'
 import { findDeclaredWording } from '../../scenario/press-wording.ts'
 import { isSameAct } from '../../scenario/scenario.ts'
-import type { Action } from '../account/actions.ts'
 import { type ActionSource, describeHits, listPlanned, nameButton } from '../action-text.ts'
+import type { Action } from '../incident/actions.ts'
 import type { ActionWording } from './action-beat.ts'
 
 const VERBS = {
@@ -17,6 +17,9 @@ const VERBS = {
   other: { moved: 'set', moving: 'moving', went: 'changed', going: 'moving' },
 } as const
 
+/**
+ * Words a press as the lab declares it, `you took the backend down`, or else by its label: `you triggered “One call”`.
+ */
 function wordPress(source: ActionSource, declared: LabBeats, index: number, isYours: boolean): ActionWording {
   const label = `“${nameButton(source, index)}”`
   const hit = describeHits(source, [index])
@@ -30,6 +33,10 @@ function wordPress(source: ActionSource, declared: LabBeats, index: number, isYo
   return { happened, done: clause, begun: clause, meaning, object }
 }
 
+/**
+ * Words a drag by its last value: `you raised “Arrival rate” to 15/s`, or `“Arrival rate” rose to 15/s` without an
+ * actor.
+ */
 function wordMove({ lab }: ActionSource, { settings }: LabBeats, swing: Swing, isYours: boolean): ActionWording {
   const { extreme, from, last, setting } = swing
   const param = getParam(lab, setting)

@@ -4,9 +4,9 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { nameEpisode } from '../../scenario/episode-text.ts'
 import { listUnusualSettings } from '../../scenario/run-summary.ts'
-import { keepOnce, selectInForce } from '../account/chapters.ts'
-import type { IncidentAccount } from '../account/index.ts'
 import { countActs, listEpisodesUpTo } from '../act-history.ts'
+import { keepOnce, selectInForce } from '../incident/chapters.ts'
+import type { IncidentFacts } from '../incident/index.ts'
 import type { Inspected } from '../replays.ts'
 import type { Beat, Chapter } from '../types.ts'
 import { fitsBeat } from './action-beat.ts'
@@ -14,7 +14,7 @@ import { fitsBeat } from './action-beat.ts'
 const MAX_NOTED_SETTINGS = 6
 
 /** Says what came before an incident's first action: `The run had shown trouble even before any action.` */
-export function tellEarlierTrouble({ opening, preceded }: IncidentAccount): string | undefined {
+export function tellEarlierTrouble({ opening, preceded }: IncidentFacts): string | undefined {
   if (preceded !== 'trouble') return preceded && 'This leaves out an earlier incident, except in the final comparison.'
   return opening.tone === 'fine' || opening.tone === 'idle'
     ? 'The run had shown trouble even before any action.'
@@ -36,13 +36,13 @@ function listInForce(
 }
 
 /**
- * Returns a sentence such as `Still in force: “Backend down”.` for the start of each chapter, and one more for the story's
- * end. Each fault is named once, where it would be missed most: at a healthy end, which suggests that it is over, at the
- * main chapter, where the reader begins, or at a repair of something else.
+ * Returns a sentence such as `Still in force: “Backend down”.` for the start of each chapter, and one more for the
+ * story's end. Each fault is named once, where it would be missed most: at a healthy end, which suggests that it is
+ * over, at the main chapter, where the reader begins, or at a repair of something else.
  */
 export function tellInForce(
   inspected: Inspected,
-  { chapters }: IncidentAccount,
+  { chapters }: IncidentFacts,
   mainChapter: number | undefined,
 ): readonly (string | undefined)[] {
   const atStarts = chapters.map(({ action }) =>

@@ -9,8 +9,8 @@ import type { Figure } from '../../contract/without.ts'
 import type { Flow } from '../../machine/flow.ts'
 import { type Machine, topLevelState } from '../../machine/machine.ts'
 import type { Drawable } from '../../machine/part.ts'
-import type { Narration, ToldOutcome } from '../account/observe.ts'
 import { listToldFigures } from '../effect.ts'
+import type { Narration, ToldOutcome } from '../incident/observe.ts'
 import { MIN_CALM } from '../moment-log.ts'
 import { leavesState } from '../outer-targets.ts'
 import { findRoutine, type RecordedRun } from '../recorded-run.ts'
@@ -30,7 +30,7 @@ function quote(label: string): string {
   return `“${words.slice(0, MAX_LABEL_WORDS).join(' ')}${words.length > MAX_LABEL_WORDS ? '…' : ''}”`
 }
 
-/** Says where an arrow leads, if that is another state or a decision. */
+/** Says where an arrow leads, if that is another state or a decision: `entered “Open”`, or `reached “Rejected”`. */
 function describeTarget(diagram: Drawable, key: string): string | undefined {
   if (diagram.kind === 'flow') {
     const { label, tone = 'plain' } = (diagram as Flow).nodes[(diagram as Flow).edges[key]!.to]!
@@ -40,7 +40,10 @@ function describeTarget(diagram: Drawable, key: string): string | undefined {
   return leavesState(diagram, key) ? `entered ${quote(states[topLevelState(edges[key]!.to)]!.label)}` : undefined
 }
 
-/** Makes a rule of each arrow of the main diagram that normal operation does not take. */
+/**
+ * Makes a rule of each arrow of the main diagram that normal operation does not take. It is told as `Your design
+ * entered “Open”. It took the arrow “5 failures”.`
+ */
 function listArrowRules(recorded: RecordedRun, actor: string): readonly Rule[] {
   const { main, partRegistry } = recorded.lab
   return partRegistry.names.flatMap((name, part): readonly Rule[] => {
@@ -59,8 +62,8 @@ function listArrowRules(recorded: RecordedRun, actor: string): readonly Rule[] {
 }
 
 /**
- * Tells a mechanism that has no sentences of its own, such as a user's design, from its arrows, the lab's invariants and
- * the figures that count harm.
+ * Tells a mechanism that has no sentences of its own, such as a user's design, from its arrows, the lab's invariants
+ * and the figures that count harm.
  */
 export function deriveNarration(recorded: RecordedRun, object: string | undefined, isYours: boolean): Narration {
   const { lab, log, violations } = recorded
@@ -70,7 +73,7 @@ export function deriveNarration(recorded: RecordedRun, object: string | undefine
   const harms = figures.filter((figure) => !findRoutine(recorded).figures.has(figure))
   const readAt = (figure: Figure, time: Millis): number =>
     log?.readings.findLast(({ position }) => position.time < time)?.values[figures.indexOf(figure)] ?? 0
-  /** Tells how much a figure has risen in the chapter, or since a later time. */
+  /** Tells how much a figure has risen in the chapter, or since a later time: `14 calls were rejected`. */
   function describeRise(figure: Figure, { before, now, params, start, world }: Run, from = start): string | undefined {
     const value = figure.read(world, params, now)
     const rise = value - (from > start ? readAt(figure, from) : figure.read(before, params, start) || 0)

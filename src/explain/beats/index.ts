@@ -3,14 +3,14 @@ import type { LabBeats } from '../../contract/beats.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import type { Position } from '../../sim/model.ts'
-import { type Action, listActions } from '../account/actions.ts'
-import { findMainChapter, findMostHarmful, hasSeveralFaults } from '../account/chapters.ts'
-import { listHarmTimes, toHarmPeriod } from '../account/harm.ts'
-import { accountFor, type ChapterAccount, type IncidentAccount } from '../account/index.ts'
-import { MARGIN, type Narration } from '../account/observe.ts'
-import { type IncidentOutline, outlineIncident } from '../account/outline.ts'
-import { measureSavings } from '../account/savings.ts'
 import type { Scheduled } from '../action-text.ts'
+import { type Action, listActions } from '../incident/actions.ts'
+import { findMainChapter, findMostHarmful, hasSeveralFaults } from '../incident/chapters.ts'
+import { listHarmTimes, toHarmPeriod } from '../incident/harm.ts'
+import { type ChapterFacts, gatherFacts, type IncidentFacts } from '../incident/index.ts'
+import { MARGIN, type Narration } from '../incident/observe.ts'
+import { measureSavings } from '../incident/savings.ts'
+import { type IncidentSummary, summarizeIncident } from '../incident/summary.ts'
 import { type RecordedRun, toActionSource } from '../recorded-run.ts'
 import type { Beat, Chapter, Incident } from '../types.ts'
 import { abridge } from './abridge.ts'
@@ -39,10 +39,13 @@ function chooseNarration(recorded: RecordedRun, { mechanism }: LabBeats, isYours
     : deriveNarration(recorded, mechanism?.object, isYours)
 }
 
-/** Lists what follows a chapter's first beat. A story in which the mechanism never responded says what it is waiting for. */
+/**
+ * Lists a chapter's events and its outcome. If the mechanism never responded in the whole story, one chapter also says
+ * what it is waiting for: `A circuit breaker counts the calls that fail.`
+ */
 function listLaterBeats(
-  { chapters }: IncidentAccount,
-  chapter: ChapterAccount,
+  { chapters }: IncidentFacts,
+  chapter: ChapterFacts,
   inForceAtEnd: string | undefined,
 ): readonly Beat[] {
   const { events, outcome, purpose } = chapter
@@ -54,16 +57,16 @@ function listLaterBeats(
 
 /** `inForce` has a sentence for the start of each chapter, and one for the end of the story. */
 function tellChapter(
-  account: IncidentAccount,
+  facts: IncidentFacts,
   index: number,
   wording: ActionWording,
   inForce: readonly (string | undefined)[],
 ): Chapter {
-  const chapter = account.chapters[index]!
+  const chapter = facts.chapters[index]!
   const action = chapter.action!
-  const later = listLaterBeats(account, chapter, inForce.at(-1))
+  const later = listLaterBeats(facts, chapter, inForce.at(-1))
   const [start] = action.positions
-  const circumstances = [index === 0 ? tellEarlierTrouble(account) : undefined, inForce[index]]
+  const circumstances = [index === 0 ? tellEarlierTrouble(facts) : undefined, inForce[index]]
   return {
     heading: capitalize(wording.happened),
     start: start!.time,
@@ -73,14 +76,14 @@ function tellChapter(
   }
 }
 
-function tellFromStart(recorded: RecordedRun, account: IncidentAccount, inForceAtEnd: string | undefined): Chapter {
+function tellFromStart(recorded: RecordedRun, facts: IncidentFacts, inForceAtEnd: string | undefined): Chapter {
   const { note, text } = tellUnusualSettings(recorded.lab, recorded.history.params)
-  const first: Beat = { ...account.opening, role: 'action', tone: 'plain', title: 'No action was taken.', text }
+  const first: Beat = { ...facts.opening, role: 'action', tone: 'plain', title: 'No action was taken.', text }
   return {
     heading: 'From the start',
     start: 0,
     note,
-    beats: [first, ...listLaterBeats(account, account.chapters[0]!, inForceAtEnd)],
+    beats: [first, ...listLaterBeats(facts, facts.chapters[0]!, inForceAtEnd)],
   }
 }
 
@@ -91,7 +94,7 @@ function tellFromStart(recorded: RecordedRun, account: IncidentAccount, inForceA
 function* chooseMainChapter(
   recorded: RecordedRun,
   actions: readonly Action[],
-  { mainEpisode, harm }: IncidentOutline,
+  { mainEpisode, harm }: IncidentSummary,
   end: Position,
 ): Generator<number, Pick<Incident, 'isMostHarmful' | 'mainChapter'>> {
   const episodes = [...new Set(actions.flatMap(({ episode, kind }) => (kind === 'repair' ? [] : episode)))]
@@ -111,8 +114,8 @@ export function* tellIncident(
   { at, isAbridged, scheduled, skipsMainChapter, until = Infinity }: BeatsQuery,
 ): Generator<number, Incident> {
   const now = Math.min(until, recorded.run.end.time)
-  const outline = outlineIncident(recorded, now, at)
-  const { harm, span } = outline
+  const summary = summarizeIncident(recorded, now, at)
+  const { harm, span } = summary
   if (!span) return { chapters: [], beats: [], start: 0, from: 0, to: now }
   const { end, episodes, start } = span
   const actions = listActions(recorded, episodes, harm?.troubles ?? [])
@@ -123,16 +126,16 @@ export function* tellIncident(
     return { chapters: [], beats, start, from: start, to: end }
   }
   const narration = chooseNarration(recorded, declared, scheduled !== 'unknown')
-  const account = yield* accountFor(recorded, { actions, harm, span }, narration)
-  const { position, tone } = account.chapters.at(-1)!.outcome
+  const facts = yield* gatherFacts(recorded, { actions, harm, span }, narration)
+  const { position, tone } = facts.chapters.at(-1)!.outcome
   const period = harm && toHarmPeriod(harm, start, position)
   const needsMain = hasSeveralFaults(actions) && !skipsMainChapter
-  const main = needsMain ? yield* chooseMainChapter(recorded, actions, outline, position) : {}
-  const inForce = tellInForce(recorded, account, main.mainChapter)
+  const main = needsMain ? yield* chooseMainChapter(recorded, actions, summary, position) : {}
+  const inForce = tellInForce(recorded, facts, main.mainChapter)
   const chapters =
     actions.length > 0
-      ? wordings.map((wording, index) => tellChapter(account, index, wording, inForce))
-      : [tellFromStart(recorded, account, inForce.at(-1))]
+      ? wordings.map((wording, index) => tellChapter(facts, index, wording, inForce))
+      : [tellFromStart(recorded, facts, inForce.at(-1))]
   const margin = MARGIN * playSpeedOf(recorded.lab)
   const to = Math.min(now, position.time + margin)
   const incident = {

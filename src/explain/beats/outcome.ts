@@ -3,7 +3,7 @@ import type { MechanismBeats, Wording } from '../../contract/beats.ts'
 import type { TypedCaption } from '../../contract/caption.ts'
 import type { Params } from '../../contract/param.ts'
 import type { Numbers } from '../../contract/run-state.ts'
-import type { Narration } from '../account/observe.ts'
+import type { Narration } from '../incident/observe.ts'
 
 export const tellViolation = ({ invariant }: { readonly invariant: string }): Wording => ({
   title: 'A guarantee was broken.',

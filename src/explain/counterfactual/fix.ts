@@ -24,7 +24,10 @@ function beginsMidDrag({ controls, history: { acts }, lab, latest: [first = -1] 
   return previous !== undefined && isSameDrag(lab, acts[previous]!, acts[first]!)
 }
 
-/** Returns the run without the latest action, if that can be a fix. A new fault never is, although it can hide another's harm. */
+/**
+ * Returns the run without the latest action, if that can be a fix. A new fault never is, although it can hide another's
+ * harm.
+ */
 export function findUnfixed(replays: ReplaySet): Amounts | undefined {
   const { episodes, firstAct, latest, without } = replays
   const [first = -1] = latest
@@ -35,7 +38,10 @@ export function findUnfixed(replays: ReplaySet): Amounts | undefined {
     : without({ acts: latest })
 }
 
-/** Fewer requests fail if fewer are sent, and more succeed if more are. So only less load with more successes has helped. */
+/**
+ * Fewer requests fail if fewer are sent, and more succeed if more are. So only less load with more successes has
+ * helped.
+ */
 function onlyChangesLoad(replays: ReplaySet, unfixed: Amounts): boolean {
   const { actual, history, lab, latest } = replays
   const { do: button = '', set } = history.acts[latest[0]!]!
@@ -76,7 +82,9 @@ export function measureGain(
 export const listEarlier = ({ latest: [first = -1] }: ReplaySet, { controls }: Culprits): readonly ControlUses[] =>
   controls.map((uses) => uses.filter((act) => act < first)).filter((uses) => uses.length > 0)
 
-/** Reports the latest action as a fix. Its gain replaces the culprits' harm if both concern the same control or figure. */
+/**
+ * Reports the latest action as a fix. Its gain replaces the culprits' harm if both concern the same control or figure.
+ */
 export function withFix(replays: ReplaySet, found: Culprits, differences: readonly Difference[]): Causes {
   const { latest } = replays
   const [gain] = differences
@@ -85,7 +93,9 @@ export function withFix(replays: ReplaySet, found: Culprits, differences: readon
   return { ...found, controls: listEarlier(replays, found), harm, kind: 'fix', uses: latest, differences }
 }
 
-/** Whether the latest action moved a culprit's slider back without adding harm, or was the button that ends its fault. */
+/**
+ * Whether the latest action moved a culprit's slider back without adding harm, or was the button that ends its fault.
+ */
 export function endsCulprit(replays: ReplaySet, found: Culprits, unfixed: Amounts): boolean {
   const { cause, controls, harm } = found
   const addsNoHarm = harm && !cause && isHarm(harm.figure) && (unfixed.total[harm.key] ?? 0) >= harm.own

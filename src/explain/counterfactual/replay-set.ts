@@ -115,7 +115,10 @@ function listRepeats(episodes: readonly Episode[], uses: ControlUses): readonly 
 export const findUntested = (candidates: readonly Cause[]): Cause | undefined =>
   candidates.find(({ blames }) => blames.length === 0)
 
-/** Runs the replays for a question. Returns undefined if there is nothing to test, or if the run is too costly to replay. */
+/**
+ * Runs the replays for a question. Returns undefined if there is nothing to test, or if the run is too costly to
+ * replay.
+ */
 export function* runReplays(
   inspected: Inspected,
   effect: Effect,

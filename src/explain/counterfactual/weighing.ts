@@ -23,7 +23,10 @@ import { COMPARABLE, measureShare, withContributor } from './shares.ts'
 export const MIN_ADDED = 0.25
 /** A control is a bystander if its harm is at most this share of the most harmful control's. */
 const NEGLIGIBLE = 0.05
-/** Beside another culprit, load is blamed only if it rose by more than this factor, or added more than this many margins. */
+/**
+ * Beside another culprit, load is blamed only if it rose by more than this factor, or added more than this many
+ * margins.
+ */
 const SLIGHT_RISE = 1.5
 const CHANCE_MARGINS = 2
 
@@ -108,7 +111,9 @@ export const hasUnusualEvent = (replays: ReplaySet): boolean =>
 export const listNecessaryForEvent = (replays: ReplaySet): readonly ControlUses[] =>
   listBlamable(replays).filter((acts) => lacksEventSoFar(replays, { acts }))
 
-/** Lists the controls that caused an unusual event: the crash behind an election, but not the load that made it costly. */
+/**
+ * Lists the controls that caused an unusual event: the crash behind an election, but not the load that made it costly.
+ */
 export function findTriggers(replays: ReplaySet): readonly ControlUses[] {
   if (!hasUnusualEvent(replays)) return []
   const necessary = listNecessaryForEvent(replays)
@@ -135,7 +140,10 @@ export function findDeciding(
     .find(({ measure, weighed }) => weighed.length > 0 || selectCause(replays, measure, []))
 }
 
-/** Returns the one episode that caused most of a control's effect, both lately and in the whole run, or else all of them. */
+/**
+ * Returns the one episode that caused most of a control's effect, both lately and in the whole run, or else all of
+ * them.
+ */
 function narrowToEpisode(replays: ReplaySet, deciding: Measure, uses: ControlUses): Removal {
   const measure: Measure = { ...deciding, periods: [...deciding.periods, 'total'] }
   const needed = Math.max(measure.needed, COMPARABLE * weigh(replays, measure, { acts: uses }))
@@ -209,7 +217,9 @@ export function blameTriggers(replays: ReplaySet, controls: readonly ControlUses
   return { ...NO_CULPRITS, controls, cause, figure: OCCURRENCES, blamesLoad: isOnlyLoad(replays, controls) }
 }
 
-/** Names the main controls and the recorded cause. The event's triggers follow, unless that cause blames another fault. */
+/**
+ * Names the main controls and the recorded cause. The event's triggers follow, unless that cause blames another fault.
+ */
 export function blame(
   replays: ReplaySet,
   { measure, weighed }: Weighing,

@@ -3,7 +3,7 @@ import { sum } from '../../base/math.ts'
 import type { Millis } from '../../base/units.ts'
 import type { ExperimentProgress, ExperimentStep } from '../../contract/experiment.ts'
 import type { Position } from '../../sim/model.ts'
-import type { RuleMatch } from '../account/chapters.ts'
+import type { RuleMatch } from '../incident/chapters.ts'
 import { comparePositions } from '../moments.ts'
 import type { Beat } from '../types.ts'
 

@@ -1,6 +1,6 @@
 import type { ExperimentProgress, Observation } from '../../contract/experiment.ts'
 import { getParam, type ParamValue, type ParamValues } from '../../contract/param.ts'
-import type { IncidentOutline } from '../account/outline.ts'
+import type { IncidentSummary } from '../incident/summary.ts'
 import type { ExperimentLog } from './log.ts'
 
 /** A slider that moves by this factor between two compared steps could explain their difference by itself. */
@@ -73,7 +73,7 @@ function withDifferences(answer: string, differences: readonly string[]): string
 export function drawConclusion(
   log: ExperimentLog,
   seen: readonly Observation[],
-  { mainEpisode }: IncidentOutline,
+  { mainEpisode }: IncidentSummary,
 ): Conclusion {
   const confounder = describeConfounder(log, seen)
   if (confounder) return { conclusion: confounder, isMissed: true }

@@ -7,7 +7,7 @@ import type { PlannedAct } from '../../contract/preset.ts'
 import { pressButton } from '../../scenario/play-faults.ts'
 import { toInterventions } from '../../scenario/run.ts'
 import { presetScenario } from '../../scenario/scenario.ts'
-import type { IncidentOutline } from '../account/outline.ts'
+import type { IncidentSummary } from '../incident/summary.ts'
 import { type Conclusion, drawConclusion } from './conclusion.ts'
 import { type ExperimentLog, type ExperimentStatus, startReplay, USUAL_STEP_TIME } from './log.ts'
 
@@ -107,12 +107,12 @@ function findRetryGesture({ controls }: ExperimentLog, step: ExperimentGesture):
 const conclusions = new WeakMap<ExperimentStatus['seen'], Conclusion>()
 
 /** Returns what the hint shows at the run's position. */
-export function readProgress(log: ExperimentLog, outlineAt: (time: Millis) => IncidentOutline): ExperimentProgress {
+export function readProgress(log: ExperimentLog, summarizeAt: (time: Millis) => IncidentSummary): ExperimentProgress {
   const { experiment, status } = log
   const { done, seen } = status
   if (done < experiment.steps.length) return readStepProgress(log, status)
   const notes = experiment.notes?.(...seen) ?? []
-  if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, seen, outlineAt(seen.at(-1)!.end)))
+  if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, seen, summarizeAt(seen.at(-1)!.end)))
   return { done, ...conclusions.get(seen)!, period: seen.at(-1)!.span, began: seen[0]!.start, notes }
 }
 

@@ -8,7 +8,7 @@ import type { PlannedAct } from '../../contract/preset.ts'
 /** The first act waits for a multiple of this virtual time, which is short in a link. That wait is not told. */
 export const ACT_GRID: Millis = 10
 
-/** Names the control that an act uses. Any further settings are implied by the first. */
+/** Words an act as an instruction: `set **Arrival rate** to 9/s`. Any further settings are implied by the first. */
 function describeGesture(lab: AnyLab, act: PlannedAct): string {
   const [setting] = Object.entries(act.set ?? {})
   if (!setting) return `press **${lab.acts[act.do ?? '']?.label}**`

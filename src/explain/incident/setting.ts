@@ -12,7 +12,9 @@ import type { HarmPeriod } from './harm.ts'
 
 /** At most this many settings are tested, because each costs a replay. */
 const MAX_CANDIDATES = 4
-/** Any change alters random events, so a setting must keep a guarantee or save this multiple of the figure's `margin`. */
+/**
+ * Any change alters random events, so a setting must keep a guarantee or save this multiple of the figure's `margin`.
+ */
 const MIN_MARGINS = 2
 
 /** Other values for settings of the mechanism. */
@@ -28,7 +30,10 @@ export interface DecidingSetting extends Candidate {
   readonly params: ParamValues
 }
 
-/** Whether a replay can hold a setting of the mechanism at another value. One that restarts the run needs a whole replay. */
+/**
+ * Whether a replay can hold a setting of the mechanism at another value. One that restarts the run needs a whole
+ * replay.
+ */
 function canVary({ params }: AnyLab, name: string, isWhole: boolean): boolean {
   const { group, kind, replays, restarts } = getParam({ params }, name)
   return group === 'mechanism' && ['number', 'choice', 'switch'].includes(kind) && !replays && (isWhole || !restarts)
@@ -100,8 +105,8 @@ function avoidsHarm(
 }
 
 /**
- * Tests the settings that were changed during the run, those that the lab blames, and those that differ from the nearest
- * preset. Returns the first without which most of the harm goes.
+ * Tests the settings that were changed during the run, those that the lab blames, and those that differ from the
+ * nearest preset. Returns the first without which most of the harm goes.
  */
 export function* findDecidingSetting(
   inspected: Inspected,

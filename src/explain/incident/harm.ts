@@ -3,14 +3,14 @@ import type { Millis } from '../../base/units.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import type { Position } from '../../sim/model.ts'
 import { isHarm, listWeighedFigures, type NamedFigure, prefer } from '../effect.ts'
-import { MIN_CALM, type Reading } from '../moment-log.ts'
+import { type FigureSample, MIN_CALM } from '../moment-log.ts'
 import type { RecordedRun } from '../recorded-run.ts'
 import type { IncidentSpan } from './span.ts'
 import { listTroubles, selectTroubles, type Trouble } from './troubles.ts'
 
 /** A reading at which one of the lab's figures had risen since the reading before. */
 export interface Rise {
-  readonly reading: Reading
+  readonly reading: FigureSample
   readonly amount: number
 }
 
@@ -22,7 +22,7 @@ export interface HarmCourse {
   /** Every figure of harm that rose, the most important first. */
   readonly risen: readonly { readonly figure: NamedFigure; readonly rises: readonly Rise[] }[]
   /** The reading at which the harm rose fastest. */
-  readonly worst: Reading | undefined
+  readonly worst: FigureSample | undefined
   /** From here on, no figure of harm rose. Undefined while the trouble lasts. */
   readonly stopped: Position | undefined
   /** The longest pause between two rises of the harm. */
@@ -50,10 +50,12 @@ export function listRises(
   })
 }
 
-export const findFastest = (rises: readonly Rise[]): Reading | undefined =>
+export const findFastest = (rises: readonly Rise[]): FigureSample | undefined =>
   rises.reduce<Rise | undefined>((most, each) => (each.amount > (most?.amount ?? 0) ? each : most), undefined)?.reading
 
-/** Reads the course of an incident's harm from the run's log. Returns undefined if the caption never reported trouble. */
+/**
+ * Reads the course of an incident's harm from the run's log. Returns undefined if the caption never reported trouble.
+ */
 export function traceHarm(
   recorded: RecordedRun,
   { end, start }: Omit<IncidentSpan, 'episodes'>,
@@ -98,7 +100,9 @@ export interface HarmPeriod {
   readonly explainedAt: Position
 }
 
-/** Returns the period from `start` until the run became calm, or else until `now`. There is none if no harm was counted. */
+/**
+ * Returns the period from `start` until the run became calm, or else until `now`. There is none if no harm was counted.
+ */
 export function toHarmPeriod(
   { calm, figure, rises, worst }: HarmCourse,
   start: Millis,

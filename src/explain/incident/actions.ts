@@ -31,7 +31,10 @@ export interface Action {
   readonly kind: 'fault' | 'repair' | 'tuning'
 }
 
-/** Whether a slider's value only corrects an overshoot. On a logarithmic track, a short move can still double a value. */
+/**
+ * Whether a slider's value only corrects an overshoot, as 75 does after a drag from 10 to 80. It must be near the
+ * extreme both on the track and as a number, because a short move on a logarithmic track can double a value.
+ */
 function isNearExtreme(lab: AnyLab, { extreme, from, setting }: Swing, value = extreme): boolean {
   const param = getParam(lab, setting)
   const share = trackDistance(param, extreme, value) / trackDistance(param, from, extreme)
@@ -39,8 +42,8 @@ function isNearExtreme(lab: AnyLab, { extreme, from, setting }: Swing, value = e
 }
 
 /**
- * Splits acts into presses and drags. A slider that goes on after a rest without trouble is still one drag. One that
- * turned back is two: to its extreme, and from there to where it rested.
+ * Splits acts into presses and drags. A slider that goes 10, 20, rests, and goes on to 40 is one drag, unless the run
+ * was in trouble during the rest. One that goes 10, 80, 30 is two: up to 80, and back to 30.
  */
 function splitIntoUses(
   { history, lab }: ActSource,
@@ -92,7 +95,10 @@ function classify({ group, out }: Episode, uses: ControlUses): Action['kind'] {
   return uses.some((act) => out.includes(act)) ? 'fault' : 'repair'
 }
 
-/** Whether a press only sets what is already set. Telling it would suggest a recovery since the previous one. */
+/**
+ * Whether a press only sets what is already set, as a second Stop C does. Telling it would suggest a recovery between
+ * the two.
+ */
 function changesNothing({ history, lab }: ActSource, index: number): boolean {
   const { event, sets } = lab.acts[history.acts[index]!.do!]!
   const before = readSettingsBefore(lab, history, index)

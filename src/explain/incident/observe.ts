@@ -208,8 +208,8 @@ export class RuleObserver {
 }
 
 /**
- * Replays an incident's chapters on a copy of the run, up to `end`, and yields its progress. The last chapter ends at its
- * first healthy reading from `calmFrom` on, if there is one.
+ * Replays an incident's chapters on a copy of the run, up to `end`, and yields its progress. The last chapter ends at
+ * its first healthy reading from `calmFrom` on, if there is one.
  */
 export function* observeIncident(
   { budget, lab, run }: Inspected,

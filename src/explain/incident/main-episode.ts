@@ -2,14 +2,14 @@ import { groupBy } from '../../base/group-by.ts'
 import { sum } from '../../base/math.ts'
 import { type Episode, isInForce } from '../../scenario/episodes.ts'
 import { prefer } from '../effect.ts'
-import type { Reading } from '../moment-log.ts'
+import type { FigureSample } from '../moment-log.ts'
 import { findFastest, type HarmCourse, type Rise } from './harm.ts'
 
 /** The episode during which most of an incident's harm was counted. That needs no replay, and so proves no cause. */
 export interface MainEpisode {
   readonly episode: Episode
   /** The reading at which the harm during this action rose fastest. */
-  readonly worst: Reading
+  readonly worst: FigureSample
 }
 
 /**

@@ -11,7 +11,7 @@ import { type ChapterStart, MARGIN, type Narration, observeIncident } from './ob
 import type { IncidentSpan } from './span.ts'
 
 /** What followed one action, up to the next. */
-export interface ChapterAccount {
+export interface ChapterFacts {
   /** Undefined in a run that is in trouble without an action. */
   readonly action: Action | undefined
   readonly events: readonly Beat[]
@@ -22,16 +22,19 @@ export interface ChapterAccount {
 }
 
 /** What happened in an incident. */
-export interface IncidentAccount {
-  readonly chapters: readonly ChapterAccount[]
+export interface IncidentFacts {
+  readonly chapters: readonly ChapterFacts[]
   /** What came before the incident: an earlier one, or trouble that no action caused. */
   readonly preceded: 'incident' | 'trouble' | undefined
   /** How things stood just before the incident. */
   readonly opening: Beat
 }
 
-/** Trouble after an earlier action is an incident. Before any action, it counts if it did harm or still lasted. */
-function findEarlierTrouble(recorded: RecordedRun, { episodes, start }: IncidentSpan): IncidentAccount['preceded'] {
+/**
+ * Says what preceded an incident: an earlier `incident`, or `trouble` before any action, as in a run that starts
+ * overloaded. Such trouble counts only if it did harm or still lasted.
+ */
+function findEarlierTrouble(recorded: RecordedRun, { episodes, start }: IncidentSpan): IncidentFacts['preceded'] {
   if (episodes.length === 0) return undefined
   const actedAt = recorded.history.acts[0]!.at
   const harm = traceHarm(recorded, { start: actedAt < start ? actedAt : 0, end: start - 1 })
@@ -49,13 +52,18 @@ export function toChapterStart(lab: AnyLab, { control, episode, kind, positions,
   }
 }
 
-/** Returns the time from which a healthy reading can end the story. One that never had trouble is followed to its end. */
+/**
+ * Returns the time from which a healthy reading can end the story. One that never had trouble is followed to its end.
+ */
 function findCalmTime(harm: HarmCourse | undefined, lastActedAt: Millis, margin: Millis): Millis {
   return harm?.calm ? Math.max(harm.calm.time, lastActedAt + margin) : Infinity
 }
 
-/** Divides an incident at its actions. It replays a copy of the run, and yields its progress whenever the budget expires. */
-export function* accountFor(
+/**
+ * Divides an incident at its actions. It replays a copy of the run, and yields its progress whenever the budget
+ * expires.
+ */
+export function* gatherFacts(
   recorded: RecordedRun,
   {
     actions,
@@ -63,7 +71,7 @@ export function* accountFor(
     span,
   }: { readonly actions: readonly Action[]; readonly harm: HarmCourse | undefined; readonly span: IncidentSpan },
   narration: Narration,
-): Generator<number, IncidentAccount> {
+): Generator<number, IncidentFacts> {
   const margin = MARGIN * playSpeedOf(recorded.lab)
   const whole = { position: { time: span.start, event: 0 }, period: 'so far' }
   const starts = actions.length > 0 ? actions.map((action) => toChapterStart(recorded.lab, action)) : [whole]

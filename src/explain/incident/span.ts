@@ -24,8 +24,8 @@ const hasLastingFault = (episodes: readonly Episode[], time: Millis): boolean =>
   episodes.some(({ end = Infinity, isFault }) => isFault && end > time)
 
 /**
- * Finds the incident that was the latest at `at`. It lasts while one of its faults or its trouble does, but nothing after
- * `now` counts. Without `at`, it passes over harmless changes of settings after the last incident.
+ * Finds the incident that was the latest at `at`. It lasts while one of its faults or its trouble does, but nothing
+ * after `now` counts. Without `at`, it passes over harmless changes of settings after the last incident.
  */
 export function findIncidentSpan(
   { history, lab, log }: RecordedRun,
