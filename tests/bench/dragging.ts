@@ -1,4 +1,5 @@
 import type { Browser, CDPSession, Page } from '@playwright/test'
+import { chooseNoStops } from '../../e2e/page.ts'
 import { labIds, loadLab } from '../../src/labs/catalog.ts'
 import { countFrames } from './playback.ts'
 import { onSite } from './site.ts'
@@ -26,6 +27,7 @@ export async function measureDrag(browser: Browser, address: string, setting: st
   const page = await browser.newPage({ viewport: { width: 1280, height: 620 }, serviceWorkers: 'block' })
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
+  await chooseNoStops(page)
   await page.goto(address)
   await page.locator('.chart-row').first().waitFor()
   const box = (await page.locator(`[data-param="${setting}"] [type="range"]`).boundingBox())!

@@ -62,7 +62,7 @@ class LookAhead {
     this.log = log.fork(this.#copy)
   }
 
-  /** Replays the recent actions up to the latest one's first act, since a rule can depend on what they caused. */
+  /** Replays the recent actions up to just before the latest, since a rule can depend on what they caused. */
   *catchUp(): Generator<void> {
     const { log } = this
     const observer = this.#observer
@@ -81,7 +81,6 @@ class LookAhead {
         },
       }
     }
-    yield* this.playTo(this.#actions.at(-1)?.positions[0] ?? WHOLE_RUN.position)
   }
 
   /** Lets a rule whose state already holds apply again. */
@@ -126,6 +125,26 @@ function isOfStep({ controls, lab }: ExperimentLog, step: ExperimentStep, action
 function isFirstPress({ history, lab }: RecordedRun, action: Action | undefined): boolean {
   const isButton = listButtons(lab).some(([act]) => act === action?.control)
   return isButton && history.acts.filter((act) => act.do === action?.control).length === 1
+}
+
+/**
+ * Plays through an action, or up to its `release`, and returns the index of the step that it set off. Besides the step's
+ * gesture, that can be the last thing which the hint had asked to restore.
+ */
+function* findStepOf(
+  ahead: LookAhead,
+  action: Action | undefined,
+  release?: Position,
+): Generator<void, number | undefined> {
+  const { log } = ahead
+  const before = log.status
+  yield* ahead.playTo(action?.positions[0] ?? WHOLE_RUN.position)
+  const index = log.status.done
+  yield* ahead.playTo(release ?? action?.positions.at(-1) ?? WHOLE_RUN.position)
+  const step = log.experiment.steps[index]
+  const { cause, done } = log.status
+  if (step && isOfStep(log, step, action)) return cause === 'gesture' || done > index ? index : undefined
+  return before.missing && cause === 'gesture' && done === index ? index : undefined
 }
 
 /** Plays until the hint moves on from a step. Returns undefined if it would first ask for something else. */
@@ -194,15 +213,13 @@ export function* planStops(
   const action = actions.at(-1)
   const isLatest = acted === history.acts.length && (action?.lastAct ?? -1) === acted - 1
   const isPress = isFirstPress(recorded, action)
-  if (!mechanism || !isLatest || !(isPress || steps.some((step) => isOfStep(log, step, action)))) return NO_STOPS
+  const mayBeStep = log.status.cause === 'gesture' || steps.some((step) => isOfStep(log, step, action))
+  if (!mechanism || !isLatest || !(isPress || mayBeStep)) return NO_STOPS
 
   const ahead = new LookAhead(recorded, log, toNarration(mechanism), actions)
   yield* ahead.catchUp()
-  const index = ahead.log.status.done
-  yield* ahead.playTo(isReleased ? position : (action?.positions.at(-1) ?? WHOLE_RUN.position))
-  const step = steps[index]
-  const { cause, done } = ahead.log.status
-  const isStep = step !== undefined && isOfStep(log, step, action) && (cause === 'gesture' || done > index)
+  const index = yield* findStepOf(ahead, action, isReleased ? position : undefined)
+  const isStep = index !== undefined
   if (!isStep && !isPress) return NO_STOPS
   if (isStep && isReleased) ahead.repeatRules()
   const from = isReleased ? position.time : 0

@@ -111,3 +111,9 @@ test('a step that was completed during a drag stops just after the release', asy
   expect(last?.end?.next?.done).toBe(1)
   expect(last!.position.time - user.frame.position.time).toBeLessThan(200)
 })
+
+test('ending another fault has the step’s stops, if that is what the hint asks for', async () => {
+  const user = (await open('circuit-breaker')).wait(3).make({ set: 'connectionErrors', to: 0.9 }).wait(12)
+  expect(user.progress).toMatchObject({ done: 1, gesture: { set: 'connectionErrors', to: 0 } })
+  expect(titlesOf(user.make(user.progress.gesture!)).slice(-2)).toEqual(['The breaker closed.', undefined])
+})

@@ -1,6 +1,8 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { type Session, selectGuide } from '../../../state/session/session.ts'
+import { holdPlaybackWhile } from '../../../state/run/simulation-connection.ts'
+import { type Session, selectGuide, useSession } from '../../../state/session/session.ts'
+import { hasStops, usePreferences } from '../../../state/storage/preferences.ts'
 import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { loadModule } from '../../../ui/module-loading.ts'
@@ -19,12 +21,18 @@ export function useGuide(lab: AnyLab | undefined): void {
   useEffect(() => {
     if (!id) return undefined
     const controller = new AbortController()
+    // On a slow connection, the user can act before the code has come. The run must then not pass its stops.
+    const release = holdPlaybackWhile(
+      () => useSession.getState().past.length > 0 && hasStops(usePreferences.getState(), id),
+    )
     afterFirstPicture(() =>
       Promise.all([loadModule(() => import('../../../state/run/guide/index.ts')), GuideBar.preload()]),
-    ).then(
-      ([{ startGuide }]) => startGuide(controller.signal),
-      () => undefined,
     )
-    return () => controller.abort()
+      .then(([{ startGuide }]) => startGuide(controller.signal))
+      .then(release, release)
+    return () => {
+      controller.abort()
+      release()
+    }
   }, [id])
 }

@@ -7,7 +7,7 @@ import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { type PhoneFigure, useLeadsWithPicture } from '../../../state/page/panels.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
-import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
+import { selectOwner, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { toRem, useScaledSize } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
@@ -22,6 +22,14 @@ import { LabView } from './LabView.tsx'
 
 /** A diagram is assumed to need this height until it has loaded, so that a phone's picture does not come and go. */
 export const USUAL_DIAGRAM: DiagramHeights = { min: 190, preferred: 220 }
+
+/** Keeps a value while the guide has the run, so that the height of a stop's text does not collapse the picture. */
+function useUnguidedValue(value: boolean): boolean {
+  const isGuided = useSession(selectOwner) === 'guide'
+  const [kept, setKept] = useState(value)
+  if (!isGuided && kept !== value) setKept(value)
+  return isGuided ? kept : value
+}
 
 interface OverviewProps {
   readonly lab: AnyLab
@@ -53,9 +61,9 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
   const fitsBoth = (isLeading || isTelling) && fitsBothFigures(height, needed)
   const arrangement = natural || !hasSystemView || fitsBoth ? 'column' : arrangeFigures(space)
   const picture = sizePicture(lab.layout, { arrangement, width, height, needed, natural, isExpanded: override })
+  const fits = useUnguidedValue(picture.fits)
   // The effect of a user's design shows only in the picture, so that one stays. So does a picture that is being used.
-  const open =
-    hasSystemView && (arrangement !== 'column' || (override ?? (picture.fits || diagram === DESIGN || isUsed)))
+  const open = hasSystemView && (arrangement !== 'column' || (override ?? (fits || diagram === DESIGN || isUsed)))
   const marginBottom = lab.play?.sendOne && !natural ? toRem(picture.labelRoom) : undefined
   const Chevron = open ? ChevronUp : ChevronRight
   const heights = { '--diagram-height': toRem(needed.min), '--row-columns': findDesignColumns(space) }

@@ -6,6 +6,7 @@ interface Shortcut {
 /** The global shortcuts, as listed in Help. */
 export const shortcuts: readonly Shortcut[] = [
   { keys: ['Space'], description: 'Play or pause' },
+  { keys: ['Esc'], description: 'Continue from a stop of the guide' },
   { keys: ['.'], description: 'Step one event' },
   { keys: ['Shift', '.'], description: 'Step to the next transition' },
   { keys: [','], description: 'Step one event back' },
