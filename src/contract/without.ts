@@ -54,6 +54,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly isSymptom?: true
   /** Figures of one topic measure the same thing in different ways. Only the one that differs most is told. */
   readonly topic?: string
+  /** The key of the figure that rises while this harm is done, if this one counts it only later. A comparison opens there. */
+  readonly precededBy?: string
   /** For a price: the keys of gains in the same unit, which it outweighs if it is the larger. */
   readonly outweighs?: readonly string[]
   /** The keys of figures or causes that record why this one is bad, in the same unit. "Does worse" needs one. */

@@ -24,6 +24,9 @@ export const SLICE = { events: 50_000 }
 /** The search for the recovery ends once it has taken this many events in one run, which is a second or two. */
 const MAX_EVENTS_AHEAD = 2_000_000
 
+/** The run pauses at the time of a sample, which is a multiple of this. */
+const ROUND: Millis = 10
+
 /** Two runs, and the period to sample. */
 export interface SampleRequest {
   readonly runs: readonly [own: Scenario, other: Scenario]
@@ -52,10 +55,12 @@ export function* samplePeriod(catalogLab: AnyLab, { plan, runs }: SampleRequest)
   const { earliestEnd = Infinity, from, limit } = plan
   const usualStep = SAMPLE_STEP * playSpeedOf(catalogLab)
   // A long timer stretches only the wait for the recovery, so the incident itself keeps its detail.
-  const stepTo = (end: Millis): Millis => Math.ceil(Math.max(usualStep, (Math.min(end, limit) - from) / MAX_SAMPLES))
+  const stepAt = (time: Millis): Millis =>
+    Math.max(usualStep, (Math.min(Math.max(earliestEnd, time), limit) - from) / MAX_SAMPLES)
+  const after = (time: Millis): Millis => Math.min(limit, ROUND * Math.round((time + stepAt(time)) / ROUND))
   const samples: PairSample[] = []
   let eventLimit = Infinity
-  for (let time = from; ; time = Math.min(limit, time + stepTo(Math.max(earliestEnd, time)))) {
+  for (let time = from; ; time = after(time)) {
     for (const { run } of [own, other])
       while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield run.now / (limit + 1)
     const hasStopped = own.run.now < time || other.run.now < time

@@ -55,7 +55,7 @@ interface VerdictOptions extends Pick<Wording, 'previous'> {
 }
 
 /** Two lines of the verdict's banner. */
-const MAX_LENGTH = 190
+const MAX_LENGTH = 170
 const LENGTHS = ['full', 'brief', 'lead'] as const
 
 /** Reads what a run was put through in a period. */
@@ -284,7 +284,8 @@ export function findDifference(
 ): Millis | undefined {
   const played = samples.filter(({ time }) => time <= until)
   const keys = [preferred ?? [], verdict.kind === 'same' && !verdict.isHarm ? [] : verdict.figures].flat()
-  return keys.flatMap((key) => {
+  const shown = keys.flatMap((key) => [findFigure(lab, key)?.precededBy ?? [], key].flat())
+  return shown.flatMap((key) => {
     const figure = findFigure(lab, key)
     return (figure && findGreatestDifference(lab, played, key, figure)) ?? []
   })[0]

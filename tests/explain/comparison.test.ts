@@ -284,3 +284,8 @@ test.each([
   const { beats } = askBeats(await playForBeats(lab, scenario, time))
   expect(beats.map(({ text }) => text).join()).toContain(`**expired**. ${effect}`)
 })
+
+test('a split cluster opens while both leaders commit, although the writes are lost only when it heals', async () => {
+  const { position, verdict } = await concludeLink('#/split-brain/play?acts=2260:part;8890:heal&at=16000')
+  expect([verdict.charted, position.time > 2260 && position.time < 8890]).toEqual(['lost', true])
+})

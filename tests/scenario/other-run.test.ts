@@ -374,21 +374,15 @@ test('a fault that only saves messages makes nothing better', async () => {
   expect([verdict.kind, ...rows.map((row) => row.verdict)]).toEqual(['same', undefined, undefined])
 })
 
-test.each<[string, Record<string, unknown>, string[], [string, string]]>([
-  [
-    'With a lease',
-    { ttl: 9000, heartbeat: 0 },
-    [],
-    ['TTL at 1.5 s and heartbeat interval at 500 ms', 'TTL at 9 s and heartbeat interval set to Off'],
-  ],
-  ['With a lease', { ttl: 9000, heartbeat: 500 }, ['heartbeat'], ['', '']],
-  ['With a short TTL', { ttl: 9000 }, ['ttl'], ['TTL at 1.5 s', 'TTL at 9 s']],
-  ['With a TTL of {ttl}', { ttl: 9000 }, ['ttl'], ['', '']],
-])('a lesson’s “%s” beside %o, with the controls %o, also names %o', (title, set, controls, named) => {
+test.each<[string, Record<string, unknown>, string[], string]>([
+  ['With a lease', { ttl: 9000, heartbeat: 0 }, [], ''],
+  ['With a lease', { ttl: 9000, heartbeat: 500 }, ['heartbeat'], ''],
+  ['With a short TTL', { ttl: 9000, heartbeat: 0 }, ['ttl'], 'TTL at 1.5 s'],
+  ['With a TTL of {ttl}', { ttl: 9000 }, ['ttl'], ''],
+])('a lesson’s “%s” beside %o, with the controls %o, also names “%s”', (title, set, controls, named) => {
   const { lab, scenario } = read('distributed-lock/play?ttl=1500&heartbeat=500')
   const step = { baseline: { title: '', set }, controls, screen: { compare: title, metrics: [] } } as ComparingStep
-  const texts = [true, false].map((isOwn) => nameStepSettings(lab, step, scenario.params, isOwn).replace(/\s/g, ' '))
-  expect(texts).toEqual(named)
+  expect(nameStepSettings(lab, step, scenario.params).replace(/\s/g, ' ')).toBe(named)
 })
 
 test('the price of a quorum above a majority is not blamed on majorities alone', async () => {

@@ -7,13 +7,13 @@ import { listStepControls } from './step-move.ts'
 export type ComparingStep = Pick<LessonStep, 'baseline' | 'controls' | 'screen' | 'turn'>
 
 /**
- * Names the settings in which one of a step's two runs differs from the other. A lesson's own title can stand for one
- * setting, so the text is then empty, unless the learner can change that setting and the title does not follow.
+ * Names the settings of the learner's run that its title may no longer describe: "TTL at 9 s" after "With a short TTL".
+ * Those are the ones that the learner can change, that differ from the baseline's, and that the title does not quote.
  */
-export function nameStepSettings(lab: AnyLab, step: ComparingStep, own: ParamValues, isOwn: boolean): string {
+export function nameStepSettings(lab: AnyLab, step: ComparingStep, own: ParamValues): string {
   const other = { ...own, ...step.baseline?.set } as ParamValues
-  const names = listDiffering(lab, own, other)
-  const outdatesTitle = (name: string): boolean => names.includes(name) && !step.screen.compare?.includes(`{${name}}`)
-  if (names.length < 2 && !listStepControls(step).some(({ param }) => outdatesTitle(param))) return ''
-  return isOwn ? nameSettings(lab, names, own, other, true) : nameSettings(lab, names, other, own)
+  const controls = listStepControls(step).map(({ param }) => param)
+  const outdatesTitle = (name: string): boolean =>
+    controls.includes(name) && !step.screen.compare?.includes(`{${name}}`)
+  return nameSettings(lab, listDiffering(lab, own, other).filter(outdatesTitle), own, own)
 }

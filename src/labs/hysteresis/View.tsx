@@ -7,15 +7,15 @@ import { SwitchPlot } from './view/SwitchPlot.tsx'
 import './view/view.css'
 
 /** Renders the selected custom (non-diagram) view. */
-export default function View({ compact, data, params, view }: LabViewProps) {
+export default function View({ compact, compared, data, params, view }: LabViewProps) {
   const values = params as SwitchingParams
   if (view === 'delay') return <FlappingDelayPlot values={values} />
   const planes = data as SwitchPlotData
   if (view === 'readings')
-    return <ReadingsPlot switches={compact ? ['own'] : ['own', 'single']} planes={planes} values={values} />
+    return <ReadingsPlot switches={compact || compared ? ['own'] : ['own', 'single']} planes={planes} values={values} />
   return (
     <div className="switch-planes">
-      <SwitchPlot which="single" planes={planes} values={values} />
+      {!compared && <SwitchPlot which="single" planes={planes} values={values} />}
       <SwitchPlot which="own" planes={planes} values={values} />
     </div>
   )

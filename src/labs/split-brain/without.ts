@@ -16,6 +16,7 @@ export const without = defineWithout<typeof params, ClusterWorld>({
       label: 'Lost writes',
       text: '{n} committed {write was|writes were} lost',
       read: ({ ledger }) => ledger.population.lost,
+      precededBy: 'conflicts',
       isViolation: true,
     },
     conflicts: {

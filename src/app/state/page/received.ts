@@ -1,8 +1,10 @@
 import { rememberLast } from '../../../base/remember.ts'
+import { DESIGN } from '../../../contract/design/design-slot.ts'
 import { PLAY } from '../../../contract/play.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
-import type { Scenario, SharedScenario } from '../../../scenario/scenario.ts'
+import { isTunable, presetScenario, type Scenario, type SharedScenario } from '../../../scenario/scenario.ts'
+import { differingFrom } from '../../../scenario/setting-changes.ts'
 import { parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import { useLesson } from '../session/lesson.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
@@ -50,9 +52,27 @@ export function isAsReceived(session: Session, scenario: Scenario): boolean {
 /** Returns what a comparison calls a run. It is the sender's for as long as the recipient has not changed it. */
 export function nameOwnRun(session: Session, scenario: Scenario): string {
   const received = selectReceived(session)
-  if (!received || !isAsReceived(session, scenario)) return 'Your run'
+  if (!received || received.isImport || !isAsReceived(session, scenario)) return 'Your run'
   if (!received.message) return 'Shared run'
   return received.versus ? 'Their reply' : 'Their run'
+}
+
+/** A link with more changed settings is a system of its own, and they would fill a phone's screen. */
+const MAX_SENDERS_SETTINGS = 3
+
+/** Lists the mechanism's settings that the sender of a link changed: first those that it compares. */
+export function listSendersSettings(session: Session): readonly string[] {
+  const { lab } = session
+  const received = selectReceivedInPlay(session)
+  if (!lab || !received || received.isImport) return []
+  const { acts, params } = received.scenario
+  const changes = [
+    received.versus,
+    ...acts.map(({ set }) => set),
+    differingFrom(params, presetScenario(lab, PLAY).params),
+  ]
+  const names = new Set(changes.flatMap((each) => Object.keys(each ?? {})))
+  return [...names].filter((name) => name !== DESIGN && isTunable(lab, name)).slice(0, MAX_SENDERS_SETTINGS)
 }
 
 /** Returns the acts that are not this visitor's: those that a task, a lesson step or Tune scheduled, and those of a link. */

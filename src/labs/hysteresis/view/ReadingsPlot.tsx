@@ -42,7 +42,7 @@ export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
   const floor = values.threshold - REACH
   const clipped = reads.some(({ value }) => value < floor) ? `. Lowest dots: below ${formatPercent(floor)}` : ''
   return (
-    <div className="switch-readings">
+    <div className="switch-readings time-plot">
       <Plot
         isSteady
         describe={() => [

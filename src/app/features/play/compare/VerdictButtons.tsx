@@ -1,5 +1,6 @@
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { isAsReceived, selectReceivedInPlay } from '../../../state/page/received.ts'
+import { selectShownLimit } from '../../../state/page/shown-limit.ts'
 import { watchBoth } from '../../../state/run/comparison-moves.ts'
 import { useComparison } from '../../../state/session/other-run.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -8,9 +9,10 @@ import { useSession } from '../../../state/session/session.ts'
 export function VerdictButtons() {
   const isReady = useComparison(({ result }) => result !== undefined)
 
-  const canReply = useSession(
-    (session) => session.frame && selectReceivedInPlay(session) && !isAsReceived(session, session.frame.scenario),
-  )
+  const canReply = useSession((session) => {
+    const isFromSender = selectReceivedInPlay(session)?.isImport === false && !selectShownLimit(session)
+    return isFromSender && session.frame !== undefined && !isAsReceived(session, session.frame.scenario)
+  })
   return (
     <>
       <button

@@ -1,9 +1,11 @@
 import './main-controls.css'
-import { useRef } from 'react'
+import { useMemo, useRef } from 'react'
 import { listMainSettings } from '../../../../contract/display/layout.ts'
 import { exampleOf } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { listSendersSettings } from '../../../state/page/received.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { useLayout } from '../../../ui/layout.ts'
 import { FaultButtons } from '../playback/FaultButton.tsx'
 import { SendOne } from '../tracking/SendOne.tsx'
 import { AllSettings } from './AllSettings.tsx'
@@ -35,9 +37,19 @@ function useMainSettings(lab: AnyLab): readonly string[] {
   return shown.current.names
 }
 
+/** Below a stage, only the first settings are in view, and a reply begins with those that the sender changed. */
+function useSendersSettings(isOffered: boolean): readonly string[] {
+  const isListed = useLayout() !== 'laptop' && isOffered
+  const link = useSession(({ received }) => received)
+  const preset = useSession((session) => session.preset)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: they change only with the link and the preset
+  return useMemo(() => (isListed ? listSendersSettings(useSession.getState()) : []), [isListed, link, preset])
+}
+
 /** Featured controls, load and faults, the mechanism's main settings, and the way to all others. Each appears once. */
 export function Settings({ lab, featured }: SettingsProps) {
-  const { params = [] } = featured ?? {}
+  const senders = useSendersSettings(featured === undefined)
+  const { params = senders } = featured ?? {}
   const usual = useMainSettings(lab)
   const { dials = lab.dials, settings = usual } = useSession(({ preset }) => exampleOf(lab, preset)) ?? {}
   const main = settings.filter((name) => !params.includes(name) && !dials.includes(name))
@@ -45,6 +57,7 @@ export function Settings({ lab, featured }: SettingsProps) {
   return (
     <section className="settings play-settings" aria-label="Settings">
       {featured && <SettingsGroup lab={lab} {...featured} />}
+      <SettingsGroup lab={lab} title="Changed by the sender" params={senders} isMain />
       <SettingsGroup lab={lab} title="Load and faults" params={load} isMain>
         <div className="acts">
           <FaultButtons lab={lab} />

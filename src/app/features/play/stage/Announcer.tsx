@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { selectReceived } from '../../../state/page/received.ts'
 import { usePage } from '../../../state/routing/navigation.ts'
 import { isMovePending } from '../../../state/run/simulation-connection.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
@@ -37,7 +38,7 @@ export default function Announcer() {
       const isQuiet = isUnasked || usePreferences.getState().announcesCaptions === false
       const at = performance.now()
       const situation = { isMoving: isMovePending(), isQuiet, notes: listNotes(session), opened, playing }
-      const text = frame && narrator.look({ ...situation, frame }, at)
+      const text = frame && narrator.look({ ...situation, frame, message: selectReceived(session)?.message }, at)
       if (text) setMessage({ at, text })
     }, POLL_INTERVAL)
     return () => clearInterval(timer)

@@ -24,6 +24,8 @@ export interface Situation {
   readonly opened: unknown
   /** Other sentences to announce, such as the hint, by name. */
   readonly notes: ReadonlyMap<string, string>
+  /** What the sender of a link wrote. It is announced before anything else. */
+  readonly message?: string | undefined
   /** The user wants no captions during playback. */
   readonly isQuiet: boolean
 }
@@ -63,11 +65,17 @@ export class Narrator {
   #resting = ''
   #announcedRest = ''
   #seekingSince: Millis | undefined
+  #announcedMessage: string | undefined
 
   /** Returns what to announce now, if anything. Call it several times a second. */
   look(situation: Situation, now: Millis): string | undefined {
     this.#follow(situation, now)
-    const { frame, playing } = situation
+    const { frame, message, playing } = situation
+    if (message && message !== this.#announcedMessage) {
+      this.#announcedMessage = message
+      this.#busyUntil = now + readingTime(message)
+      return `Message: ${message}`
+    }
     const seek = frame.underway?.isQuery ? undefined : frame.underway
     if (seek || playing) this.#resting = ''
     if (!seek) this.#seekingSince = undefined

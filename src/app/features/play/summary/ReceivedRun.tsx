@@ -8,11 +8,11 @@ import { loadBeats } from '../../../../labs/beat-catalog.ts'
 import type { PressWordings } from '../../../../scenario/press-wording.ts'
 import { listUnusualSettings, summarizeRun } from '../../../../scenario/run-summary.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
-import { openDialog } from '../../../state/page/dialogs.ts'
 import { type Received, selectReceivedInPlay } from '../../../state/page/received.ts'
 import { jumpTo } from '../../../state/run/travel.ts'
 import { canTune, compareSettings } from '../../../state/run/tuning.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
+import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { Explained } from '../../../ui/terms/Explained.tsx'
 import { preloadWalkthrough, showWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
 import { useDismissedLink } from './store.ts'
@@ -48,18 +48,23 @@ export function showHint(): void {
   hint?.focus()
 }
 
-/** The one button leads from the sender's story through the steps of a reply. */
+/** Without the pause, the run merely plays on, so a failure is not reported. */
+function watchForIncidentEnd(): () => void {
+  const controller = new AbortController()
+  afterFirstPicture(() => import('../../../state/run/received-pause.ts'))
+    .then(({ pauseAfterIncident }) => pauseAfterIncident(controller.signal))
+    .catch(() => undefined)
+  return () => controller.abort()
+}
+
+/** The one button leads from the sender's story to the comparison, whose verdict has Reply. */
 const STEPS = {
   watch: { label: 'Show me what happened', run: showWhatHappened },
   compare: { label: 'Compare your change', run: compareSettings },
-  reply: { label: 'Share your reply', run: () => openDialog({ shown: 'share' }) },
 }
 
-function selectStep(session: Session): keyof typeof STEPS {
-  if (session.past.length === 0) return 'watch'
-  if (session.comparison.kind === 'settings') return 'reply'
-  return canTune(session) ? 'compare' : 'watch'
-}
+const selectStep = (session: Session): keyof typeof STEPS =>
+  session.past.length > 0 && session.comparison.kind !== 'settings' && canTune(session) ? 'compare' : 'watch'
 
 /** A link's message and what its run contains, in the place of the hint's step. */
 export function ReceivedRun({ lab, message, scenario, versus }: Received & { readonly lab: AnyLab }) {
@@ -71,12 +76,13 @@ export function ReceivedRun({ lab, message, scenario, versus }: Received & { rea
     [beats, lab, scenario, versus],
   )
   const step = useSession(selectStep)
+  useEffect(() => (scenario.acts.length > 0 ? watchForIncidentEnd() : undefined), [scenario])
   return (
     <div className="scenario-summary hint-box received-run">
       <div className="play-hint">
-        {message && <p className="received-message">{`“${message}”`}</p>}
+        {message && <h3 className="received-message">{`“${message}”`}</h3>}
         <p id="play-hint-text" className="received-summary" data-loading={!beats || undefined}>
-          <Explained text={message && !versus ? `${summary} To reply: drag a setting, compare, share.` : summary} />
+          <Explained text={message && !versus ? `${summary} To reply: change a setting, and compare.` : summary} />
         </p>
         <h3 className="headline">
           <Explained text={lab.play?.experiment?.purpose ?? lab.question} />

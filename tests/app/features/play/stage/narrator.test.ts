@@ -150,3 +150,13 @@ test('a switch between two limiters that both reject announces the second one’
     expect(hear(10, '', { caption }).join()).toContain(reason)
   }
 })
+
+test.each([true, false])('a link’s message is announced first, and once, while playing is %s', (playing) => {
+  const heard = listen()(
+    12,
+    'open',
+    {},
+    { playing, message: 'See **this**', notes: new Map([['comparison', 'It helps.']]) },
+  )
+  expect(heard.join(' ')).toBe('Message: See **this** It is open. It helps.')
+})

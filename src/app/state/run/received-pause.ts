@@ -1,0 +1,42 @@
+// Pauses a received run once, at the end of its incident, so that its recipient sees how it ended.
+import type { Millis } from '../../../base/units.ts'
+import { planPeriod } from '../../../scenario/comparison-period.ts'
+import { isAsReceived, selectReceived } from '../page/received.ts'
+import { useComparison } from '../session/other-run.ts'
+import { subscribeToRun, useSession } from '../session/session.ts'
+import { pause } from './playback.ts'
+import { runBackgroundJob } from './simulation-connection.ts'
+
+/** The link whose run has had its pause. */
+let paused: string | undefined
+
+/** Returns when the received run has recovered, or undefined if it has no incident or a fault has no end. */
+async function findEnd(signal: AbortSignal): Promise<Millis | undefined> {
+  const session = useSession.getState()
+  const scenario = selectReceived(session)?.scenario
+  if (!session.lab || !scenario) return undefined
+  const plan = planPeriod(session.lab, scenario, { other: { kind: 'without' }, scenario }, 0)
+  if (plan.earliestEnd === undefined) return undefined
+  const job = { kind: 'period', lab: scenario.lab, runs: [scenario, scenario], plan } as const
+  const { result } = await runBackgroundJob(job, () => undefined, signal)
+  return result.kind === 'period' ? result.sampled.period.to : undefined
+}
+
+/** Watches playback until `signal` aborts. A run that the recipient has changed plays on. */
+export async function pauseAfterIncident(signal: AbortSignal): Promise<void> {
+  const { received } = useSession.getState()
+  const ownEnd = received === paused || signal.aborted ? undefined : await findEnd(signal)
+  if (ownEnd === undefined || signal.aborted) return
+  const unsubscribe = subscribeToRun((session, { frame: before }) => {
+    const { frame, playing } = session
+    // In a comparison, the incident lasts until both runs have recovered.
+    const period = useComparison.getState().result?.period
+    const end = period?.end === 'recovered' ? period.to : ownEnd
+    const isCrossing = frame && before && before.position.time < end && end <= frame.position.time
+    if (!playing || !isCrossing || !isAsReceived(session, frame.scenario)) return
+    paused = received
+    unsubscribe()
+    pause()
+  })
+  signal.addEventListener('abort', unsubscribe)
+}
