@@ -12,7 +12,8 @@ import { TOUCH_PHONE } from './windows.ts'
 
 const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-lock': '3.2', backpressure: '4.1' }
 
-const listRequiredSteps = async (lab: string) => (await loadLesson(lab)).steps.filter(({ isOptional }) => !isOptional)
+const listRequiredSteps = async (lab: string) =>
+  (await loadLesson(lab)).steps.filter(({ isAdded, isOptional }) => !isOptional && !isAdded)
 
 async function expectInView(page: Page, ...selectors: readonly string[]): Promise<void> {
   for (const selector of selectors) await expect(page.locator(selector)).toBeInViewport({ ratio: 0.99 })
@@ -282,12 +283,11 @@ test.describe('on a phone', () => {
     expect(hint.y + hint.height).toBeLessThan((await page.locator('.task-check').boundingBox())!.y)
   })
 
-  test('a lesson announces its end before the optional steps, and leads home', async ({ page }) => {
+  test('a lesson counts its optional steps, and leads home', async ({ page }) => {
     await page.goto('./#/evening')
     await position(page).waitFor()
     await page.goto('./#/backpressure?lesson=7')
-    await button(page, 'Step 7 of 9 (2 optional)').waitFor()
-    await expect(page.getByText('The lesson ends here.')).toBeInViewport()
+    await button(page, 'Step 7 of 11 (2 optional)').waitFor()
     await page.getByRole('link', { name: 'Setpoint, home' }).click()
     await page.getByRole('link', { name: 'Continue the course, 7 of 8' }).waitFor()
   })

@@ -109,7 +109,7 @@ test('F5 enters full screen, and returns to the slide only straight after it was
     )
   await page.goto('./#/distributed-lock?slide=20')
   await waitForSlide(page)
-  const step = page.getByRole('heading', { name: 'Step 4 of 10: The holder pauses' })
+  const step = page.getByRole('heading', { name: 'Step 4 of 12: The holder pauses' })
   for (const key of ['F5', 'Shift+F5']) {
     await page.keyboard.press('Escape')
     await step.waitFor()

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import type { LessonStep } from '../src/contract/lesson-step.ts'
+import { hasGoal } from '../src/course/model/step-outline.ts'
 import { runUntil } from './lockstep.ts'
 
 export const card = (page: Page): Locator => page.getByRole('region', { name: 'Lesson step' })
@@ -27,10 +28,19 @@ export async function waitForResult(page: Page): Promise<void> {
   })
 }
 
-/** Reaches the result of the open step without waiting for playback. A prediction gets its first option. */
+/** The answer to a lesson's first case, as its slide gives it. */
+export const readCaseAnswer = ({ result }: LessonStep): string => result.split('**')[1]!
+
+export async function answerCase(page: Page, answer: string): Promise<void> {
+  await card(page).getByLabel('Your answer').fill(answer)
+  await page.keyboard.press('Enter')
+}
+
+/** Reaches the result of the open step without waiting for playback. A prediction gets its first option, and a case its answer. */
 export async function skipToResult(page: Page, step: LessonStep): Promise<void> {
+  if (step.case) await answerCase(page, readCaseAnswer(step))
   if (step.prediction) await page.locator('.step-options button').first().click()
-  const skip = step.turn ? page.locator('.step-skip') : cardButton(page, 'Skip to result')
+  const skip = hasGoal(step) ? page.locator('.step-skip') : cardButton(page, 'Skip to result')
   // A step can open at its result.
   await page.locator('.lesson-step[data-phase="at"]').or(skip).first().waitFor()
   await skip.evaluateAll((buttons) => buttons.map((button) => (button as HTMLElement).click()))

@@ -7,16 +7,17 @@ import { findCorrectOptions } from '../src/course/model/claim.ts'
 import { listStepControls, runAfterMove } from '../src/course/model/step-move.ts'
 import { listStepMetrics } from '../src/course/model/step-screen.ts'
 import { reportStep, withoutTermMarks } from '../src/course/model/step-text.ts'
-import { lesson as breakerLesson } from '../src/labs/circuit-breaker/course/steps.ts'
 import { circuitBreaker } from '../src/labs/circuit-breaker/lab.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
 import { sampleOf } from '../tests/sample.ts'
 import { catalog } from './catalog.ts'
 import { test, testUncached } from './fixtures.ts'
 import {
+  answerCase,
   card,
   findLayoutFaults,
   goToStep,
+  readCaseAnswer,
   showSolution,
   skipToResult,
   waitForResult,
@@ -37,7 +38,7 @@ import {
 } from './picture-moves.ts'
 import { HALF_SCREEN, LAPTOP, PHONE, TOUCH_PHONE } from './windows.ts'
 
-const steps: readonly LessonStep[] = breakerLesson.steps
+const { steps } = await loadLesson('circuit-breaker')
 const stepOf = (name: string): LessonStep => steps.find(({ key }) => key === name) as LessonStep
 const addressOf = (name: string): string => `./#/circuit-breaker?lesson=${steps.indexOf(stepOf(name)) + 1}`
 const title = (page: Page): Locator => card(page).getByRole('heading', { level: 3 })
@@ -48,6 +49,10 @@ const next = (page: Page, step: LessonStep): Locator =>
 
 /** Checks that the page pauses on the same event and shows the same numbers as the headless runner. */
 async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: LearnerMove): Promise<void> {
+  if (step.case) {
+    await runUntil(page, verdict(page).filter({ hasText: 'Correct' }))
+    return waitForResult(page)
+  }
   const at = 'at' in step.pauseAt ? step.pauseAt.at : 0
   const result = runDemonstration(lab, move ? runAfterMove(lab, step, move, at) : step)
   if (!result) throw new Error(`${step.key} has no pause point`)
@@ -243,6 +248,10 @@ test('a new user follows a whole lesson by keyboard and opens the first task', a
       await pressWithKeyboard(page, button(page, 'Next transition'))
       await expect(page.locator('.transition-guard')).toContainText('Half-open')
       await page.keyboard.press('Enter')
+    } else if (step.case) {
+      await tabTo(page, card(page).getByLabel('Your answer'))
+      await page.keyboard.type(readCaseAnswer(step))
+      await page.keyboard.press('Enter')
     } else if (step.turn) {
       for (const { control, value } of listPictureMoves(page, step.turn)) {
         await title(page).focus()
@@ -351,7 +360,7 @@ test.describe('on a phone', () => {
   )
 })
 
-test('a step’s own control never suspends the lesson, and its last step does not finish it', async ({ page }) => {
+test('a step’s own control never suspends the lesson, and a late goal does not finish it', async ({ page }) => {
   await page.goto(addressOf('parts'))
   // The text has its own slider only until the picture has loaded.
   await page.locator('#view').getByRole('slider', { name: 'Arrival rate' }).press('End')
@@ -363,9 +372,27 @@ test('a step’s own control never suspends the lesson, and its last step does n
   await goToStep(page, stepOf('tuning'))
   await showSolution(page)
   await page.getByRole('link', { name: 'Course', exact: true }).click()
-  await expect(page.getByRole('article').first()).toContainText(`Continue at step ${steps.length}`)
+  await expect(page.getByRole('article').first()).toContainText(
+    `Continue at step ${steps.indexOf(stepOf('tuning')) + 1}`,
+  )
   await page.goto('./#/circuit-breaker?lesson=99')
   await expect(page.getByText('This lesson has no step “99”.')).toBeVisible()
+})
+
+test('a miss gets the run at that value, the reasoning and another case', async ({ page }) => {
+  const errors = collectErrors(page)
+  await page.goto('./#/rate-limiting?lesson=11')
+  await answerCase(page, 'many')
+  await expect(card(page).getByRole('alert')).toHaveText('“many” is not a number.')
+  await answerCase(page, '60')
+  await runUntil(page, verdict(page).filter({ hasText: /Not quite.*rejected.*60\s÷\s4\s=\s15\scalls/ }))
+  await expectAccessible(page)
+  await button(page, 'Try another case').click()
+  await expect(title(page)).toBeFocused()
+  await answerCase(page, '20 calls')
+  await runUntil(page, verdict(page).filter({ hasText: 'Correct' }))
+  await expect(button(page, /^Next (task|challenge):/)).toBeVisible()
+  expect(errors).toEqual([])
 })
 
 test('a saved step beyond the end of the lesson opens its last step', async ({ page }) => {

@@ -1,7 +1,9 @@
 import type { Millis } from '../base/units.ts'
+import type { Trial } from './breaking-point.ts'
 import type { Metric } from './chart.ts'
 import type { Params, ParamValue, Values } from './param.ts'
 import type { Baseline, Condition, PlannedAct, Speed } from './preset.ts'
+import type { Sizing } from './sizing.ts'
 
 /**
  * The name of a value at the pause point. Claims compare these values, and texts show them as `{name}`.
@@ -65,6 +67,8 @@ export interface Demonstration<P extends Params = Params> {
   readonly scenario: ScenarioRecipe<P>
   /** The condition at which playback pauses to show the result. Parts are counted from time 0. */
   readonly pauseAt: Condition
+  /** Set if the scenario is a breaking point's trial. Playback pauses once it has held, or `aftermath` after it broke. */
+  readonly trial?: Trial & { readonly aftermath: Millis }
   /** A variation of the scenario that runs to the same time. Metrics show its values at the pause point. */
   readonly baseline?: Baseline<P>
   /** Shown at the pause point. Write measured numbers as `{name}` placeholders. `**bold**` is supported. */
@@ -74,7 +78,7 @@ export interface Demonstration<P extends Params = Params> {
 }
 
 /** The fields of a demonstration that determine its result. */
-export type DemonstrationRun = Pick<Demonstration, 'scenario' | 'pauseAt' | 'baseline'>
+export type DemonstrationRun = Pick<Demonstration, 'scenario' | 'pauseAt' | 'baseline' | 'trial'>
 
 /** One possible answer to a prediction. */
 export interface PredictionOption {
@@ -208,6 +212,13 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
    * placeholders, like those of a question, an option, a goal or a hint, can only name parameters. They show initial values.
    */
   readonly text: string
+  /**
+   * Set if the step was appended to a released lesson. Its slides have addresses of their own, such as `rule.1`, and
+   * the evening counts the lesson as done without it.
+   */
+  readonly isAdded?: true
+  /** Set for a case of the lesson's sizing. `value` is the learner's answer, which the run tries. */
+  readonly case?: { readonly index: number; readonly value?: number; readonly isCorrect?: boolean }
   /** Set if the evening passes over this step, because its task does not need it. */
   readonly isOptional?: true
   /**
@@ -252,4 +263,6 @@ export interface Lesson<P extends Params = Params> {
   readonly goal: string
   /** Five to ten steps, at least two of them with a prediction. Traffic must be moving in the first. */
   readonly steps: readonly LessonStep<P>[]
+  /** Loads `course/sizing.ts`, which becomes two further steps: a rule, and a case to calculate. */
+  readonly loadSizing?: () => Promise<{ readonly sizing: Sizing<P> }>
 }

@@ -30,7 +30,7 @@ test('steps of the autoscaling lesson open after the CPU has been measured', asy
   for (const step of (await loadLesson('autoscaling')).steps) {
     // This step opens before its first forecast, which its text has yet to introduce.
     if (step.key === 'predictive') continue
-    const { probes } = runDemonstration(lab, { ...step, pauseAt: { at: step.from ?? 0 } })!.here
+    const { probes } = runDemonstration(lab, { scenario: step.scenario, pauseAt: { at: step.from ?? 0 } })!.here
     expect(probes['cpu'], step.key).toBeGreaterThan(0)
   }
 })

@@ -67,6 +67,12 @@ function* checkPrediction(lab: AnyLab, prediction: Prediction, result: Demonstra
   if (length !== 1) yield `${length} options of the prediction hold, not exactly one`
 }
 
+/** The claim of a step that plays a breaking point's trial is that it breaks. */
+function checkOutcome(lab: AnyLab, step: LessonStep, result: DemonstrationResult): Iterable<string> {
+  if (step.trial) return result.outcome === 'broke' ? [] : ['the run that should show the failure does not break']
+  return step.turn ? checkTurn(lab, step, step.turn) : checkResult(lab, step, result)
+}
+
 /** Plays a step and lists what is wrong with it. */
 export function* checkStep(named: AnyLab, step: LessonStep): Iterable<string> {
   const lab = labOfStep(named, step)
@@ -76,7 +82,7 @@ export function* checkStep(named: AnyLab, step: LessonStep): Iterable<string> {
   if (!result) return yield `the pause point is not reached within ${MAX_PLAYBACK / 1000} s of playback`
   const playback = getPlaybackTime(step, result)
   if (playback < MIN_PLAYBACK) yield `playback lasts ${Math.round(playback)} ms, less than ${MIN_PLAYBACK / 1000} s`
-  yield* step.turn ? checkTurn(lab, step, step.turn) : checkResult(lab, step, result)
+  yield* checkOutcome(lab, step, result)
   yield* checkTexts(lab, step, result)
   if (step.prediction) yield* checkPrediction(lab, step.prediction, result)
   const tasks = [step.prediction, step.turn, step.stepThrough].filter((task) => task !== undefined)
@@ -109,7 +115,8 @@ function* checkActivities(steps: readonly LessonStep[]): Iterable<string> {
 /** Lists what is wrong with a lesson as a whole. */
 export function* checkOutline(lab: AnyLab, { goal, steps }: Lesson): Iterable<string> {
   if (!/^[A-Z].*\.$/.test(goal) || /[.?!] [A-Z]/.test(goal)) yield 'the goal must be one sentence'
-  if (steps.length < 5 || steps.length > 10) yield `there are ${steps.length} steps, not 5 to 10`
+  const { length } = steps.filter(({ isAdded }) => !isAdded)
+  if (length < 5 || length > 10) yield `there are ${length} steps, not 5 to 10`
   if (new Set(steps.map(({ key }) => key)).size < steps.length) yield 'step keys are not unique'
   if (steps.filter(({ prediction }) => prediction).length < 2) yield 'fewer than two steps have a prediction'
   yield* checkActivities(steps)

@@ -2,6 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import { labOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { DemonstrationRun } from '../../contract/lesson-step.ts'
+import { type PlannedTrial, playTrial } from '../../experiment/breaking-points/trial.ts'
 import { readAllProbes, runToCondition, startRun } from '../../experiment/condition.ts'
 import type { AnySimulation } from '../../sim/simulation.ts'
 import type { DemonstrationResult, RunReadings } from '../model/claim.ts'
@@ -9,6 +10,8 @@ import { buildScenario, withBaseline } from '../model/recipe.ts'
 
 /** Default for the maximum virtual time to wait for a pause point. */
 const MAX_PAUSE_TIME: Millis = 3_600_000
+/** The events and samples that a trial may take, which is a few seconds of work. */
+const MAX_TRIAL_STEPS = 10_000_000
 
 /** Reads everything that claims and texts can refer to, at the run's current position. */
 export function takeReadings(named: AnyLab, run: AnySimulation): RunReadings {
@@ -33,16 +36,28 @@ export const measureRun = (lab: AnyLab, run: AnySimulation): DemonstrationResult
   here: takeReadings(lab, run),
 })
 
+/** Measures a breaking point's trial once it is decided. */
+function measureTrial(lab: AnyLab, trial: PlannedTrial, aftermath: Millis): DemonstrationResult {
+  const work = playTrial(lab, trial, { steps: MAX_TRIAL_STEPS })
+  let step = work.next()
+  while (!step.done) step = work.next()
+  const run = startRun(lab, trial.scenario)
+  const { outcome, time } = step.value
+  run.advance({ time: outcome === 'broke' ? time + aftermath : time, event: Infinity })
+  return { ...measureRun(lab, run), outcome }
+}
+
 /**
  * Runs a demonstration to its pause point, and its baseline to the same time. Returns undefined if the pause point is
  * not reached by `until`.
  */
 export function runDemonstration(
   lab: AnyLab,
-  { scenario: recipe, pauseAt, baseline }: DemonstrationRun,
+  { scenario: recipe, pauseAt, baseline, trial }: DemonstrationRun,
   until: Millis = MAX_PAUSE_TIME,
 ): DemonstrationResult | undefined {
   const scenario = buildScenario(lab, recipe)
+  if (trial) return measureTrial(lab, { ...trial, scenario }, trial.aftermath)
   const run = runToCondition(lab, scenario, pauseAt, until)
   if (!run) return undefined
   const result = measureRun(lab, run)

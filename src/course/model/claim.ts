@@ -3,6 +3,7 @@ import { fillTemplate, formatParams, formatProbes } from '../../contract/display
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Bound, Claim, Miss, Prediction, ValueClaim, ValueName } from '../../contract/lesson-step.ts'
 import type { ParamValues } from '../../contract/param.ts'
+import type { Outcome } from '../../experiment/breaking-points/boundary.ts'
 import type { Position } from '../../sim/model.ts'
 
 /** The measurements of one run at one position. */
@@ -22,6 +23,8 @@ export interface DemonstrationResult {
   readonly position: Position
   readonly here: RunReadings
   readonly against?: RunReadings
+  /** Set if the run is a breaking point's trial. */
+  readonly outcome?: Outcome
 }
 
 const AGAINST = 'against.'

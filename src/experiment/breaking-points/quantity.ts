@@ -3,7 +3,7 @@ import type { Millis, Unit } from '../../base/units.ts'
 import type { Quantity } from '../../contract/breaking-point.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { NumberParam } from '../../contract/param.ts'
-import { roundToValid } from '../../contract/range.ts'
+import { clampToValid, roundToValid } from '../../contract/range.ts'
 import { listEpisodes } from '../../scenario/episodes.ts'
 import { paramsAt } from '../../scenario/run.ts'
 import type { OtherRun, Scenario } from '../../scenario/scenario.ts'
@@ -21,6 +21,12 @@ export const unitOf = (lab: AnyLab, quantity: Quantity): Unit => findDeclaration
 export function isValidValue(lab: AnyLab, quantity: Quantity, value: number): boolean {
   const param = findDeclaration(lab, quantity)
   return param ? roundToValid(param, value) === value : Number.isInteger(value)
+}
+
+/** Returns the nearest value that a link can carry. */
+export function toValidValue(lab: AnyLab, quantity: Quantity, value: number): number {
+  const param = findDeclaration(lab, quantity)
+  return param ? clampToValid(param, value) : Math.round(value)
 }
 
 /** Lists the values that the quantity has had in a run up to `time`. A fault that is in force has lasted until then. */

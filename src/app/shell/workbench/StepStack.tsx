@@ -2,6 +2,7 @@ import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 're
 import type { ViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LessonStep } from '../../../contract/lesson-step.ts'
+import { hasGoal } from '../../../course/model/step-outline.ts'
 import { TERM_MARK } from '../../../course/model/step-text.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
 import { getPictureHeight, HEADING_HEIGHT, StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
@@ -52,7 +53,7 @@ export function StepStack({ lab, step, tab, compared, controls, text, caption, c
   const figure = !tab || (hasChoice && diagramStep === step.key) ? 'diagram' : 'picture'
   const isPair = tab !== undefined && compared && step.screen.compare !== undefined
   const windowHeight = innerHeight / useTextScale()
-  const room = windowHeight * (step.turn ? MAX_GOAL_SHARE : MAX_PINNED_SHARE) - (hasChoice ? TABS_HEIGHT : 0)
+  const room = windowHeight * (hasGoal(step) ? MAX_GOAL_SHARE : MAX_PINNED_SHARE) - (hasChoice ? TABS_HEIGHT : 0)
   const isSplit = isPair && 2 * (getPictureHeight(lab, step, tab) + HEADING_HEIGHT) > room
   const shared = tab && { lab, step, tab, compared, controls }
   const picture = shared && <StepPictures {...shared} {...(isSplit && { only: 'run' })} />

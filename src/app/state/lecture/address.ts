@@ -5,7 +5,7 @@ import { type Bookmark, parseDisplayOptions, withDisplayOptions } from '../../..
 import { labIdInLink } from '../../../scenario/sharing/codec.ts'
 import type { Sequence } from '../../../scenario/sharing/sequence.ts'
 import { encodeSequenceLink, readSequenceLink } from '../../../scenario/sharing/sequence-codec.ts'
-import { fetchLesson } from '../lesson/lesson-player.ts'
+import { completeLesson, fetchLesson } from '../lesson/lesson-player.ts'
 import { createRunLink, getDisplayOptions } from '../page/bookmark.ts'
 import { fetchLabCore } from '../session/loaded-labs.ts'
 import { useSession } from '../session/session.ts'
@@ -50,7 +50,9 @@ async function readTopic(bookmark: Bookmark, isStepped: boolean): Promise<Topic>
   if (!readQuery(link).has('lesson')) return { kind: 'run', bookmark, isStepped }
   const id = labIdInLink(link) ?? ''
   const [lab, lesson] = await Promise.all([fetchLabCore(id), fetchLesson(id)])
-  return lab && lesson ? { kind: 'lesson', lab, lesson } : { kind: 'run', bookmark, isStepped }
+  return lab && lesson
+    ? { kind: 'lesson', lab, lesson: await completeLesson(lab, lesson) }
+    : { kind: 'run', bookmark, isStepped }
 }
 
 /** Converts a link's slide or bookmark number to an index below `count`. `problem` reports a number that had to be changed. */

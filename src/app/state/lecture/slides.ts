@@ -89,7 +89,10 @@ function findStill(lab: AnyLab, step: LessonStep, index: number): Still | undefi
 function draftStep(lab: AnyLab, step: LessonStep): readonly Draft[] {
   const { figures, prediction, stepThrough, still, turn } = step
   const isPlayedLater =
-    prediction !== undefined || stepThrough !== undefined || (turn !== undefined && still !== undefined)
+    step.case !== undefined ||
+    prediction !== undefined ||
+    stepThrough !== undefined ||
+    (turn !== undefined && still !== undefined)
   const setup = splitThoughts(step.text).map(
     (text, index, all): Draft => ({
       role: 'setup',
@@ -105,39 +108,49 @@ function draftStep(lab: AnyLab, step: LessonStep): readonly Draft[] {
     (text, index, all): Draft => ({
       role: 'result',
       text,
-      shows: 'end',
+      shows: step.case && index === 0 ? 'motion' : 'end',
       figure: figures?.result?.[index],
       hasControls: offersControls && !all[index + 1],
       still: all[index + 1] ? undefined : step.laterStill,
     }),
   )
-  const added = (step.addition === undefined ? [] : splitThoughts(step.addition)).map(
-    (text, index): Draft => ({ role: 'result', text, shows: 'end', address: `${step.key}.${index + 1}` }),
+  return [...setup, ...draftActivity(lab, step, setup.length), ...result]
+}
+
+/** Drafts all slides of a step. Those that a released lesson has gained get addresses of their own: `rule.2`. */
+function draftWithAddresses(lab: AnyLab, step: LessonStep): readonly Draft[] {
+  const own = draftStep(lab, step)
+  const addition = (step.addition === undefined ? [] : splitThoughts(step.addition)).map(
+    (text): Draft => ({ role: 'result', text, shows: 'end' }),
   )
-  return [...setup, ...draftActivity(lab, step, setup.length), ...result, ...added]
+  const added = step.isAdded ? [...own, ...addition] : addition
+  const addressed = added.map((draft, index) => ({ ...draft, address: `${step.key}.${index + 1}` }))
+  return step.isAdded ? addressed : [...own, ...addressed]
 }
 
 function listLessonSlides({ lab, lesson }: LessonTopic): readonly Unplaced[] {
   return lesson.steps.flatMap((step, index) => {
     const opening: Draft = { role: 'opening', title: lab.title, text: lab.question, shows: 'end' }
-    return [...(index === 0 ? [opening] : []), ...draftStep(lab, step)].map(({ role, shows, text, figure, ...own }) => {
-      const isResult = role === 'result' || role === 'answer'
-      return {
-        kind: 'step',
-        section: index,
-        number: index + 1,
-        lab,
-        step,
-        role,
-        shows,
-        title: step.title,
-        text: isResult ? text : fillSettings(lab, step, text),
-        figure: figure ?? chooseFigure(lab, step, { role, shows, text }),
-        quantities: listQuantities(lab, step, { role, shows, text }),
-        hasControls: false,
-        ...own,
-      }
-    })
+    return [...(index === 0 ? [opening] : []), ...draftWithAddresses(lab, step)].map(
+      ({ role, shows, text, figure, ...own }) => {
+        const isResult = role === 'result' || role === 'answer'
+        return {
+          kind: 'step',
+          section: index,
+          number: index + 1,
+          lab,
+          step,
+          role,
+          shows,
+          title: step.title,
+          text: isResult ? text : fillSettings(lab, step, text),
+          figure: figure ?? chooseFigure(lab, step, { role, shows, text }),
+          quantities: listQuantities(lab, step, { role, shows, text }),
+          hasControls: false,
+          ...own,
+        }
+      },
+    )
   })
 }
 

@@ -1,9 +1,10 @@
 import type { Millis } from '../../../base/units.ts'
 import { specLabOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { LearnerMove, Lesson } from '../../../contract/lesson-step.ts'
+import type { LearnerMove, Lesson, LessonStep } from '../../../contract/lesson-step.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { buildScenario } from '../../../course/model/recipe.ts'
+import type { WholeLesson } from '../../../course/model/sizing-steps.ts'
 import { findMove, isSameScenario, recipeAfterMove } from '../../../course/model/step-move.ts'
 import { hasMoved } from '../../../course/model/step-text.ts'
 import { labFolder } from '../../../labs/catalog.ts'
@@ -20,7 +21,7 @@ import { readComparison } from '../session/comparison.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE, type StepPhase, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
 import { type Session, subscribeToRun, useSession } from '../session/session.ts'
-import { recordStepVisit } from '../storage/lesson-progress.ts'
+import { recordGoalMet, recordStepVisit } from '../storage/lesson-progress.ts'
 import { selectView, setPreferences, usePreferences } from '../storage/preferences.ts'
 import { selectLabProgress, useProgress } from '../storage/progress.ts'
 import { measureStep } from './step-results.ts'
@@ -34,6 +35,19 @@ export function fetchLesson(id: string): Promise<Lesson | undefined> {
   const load = lessons[`../../../${labFolder(id)}/course/steps.ts`]
   return load ? loadModule(load) : Promise.resolve(undefined)
 }
+
+/** Loads the steps that a lesson's sizing adds, unless they are there. */
+export async function completeLesson(lab: AnyLab, lesson: Lesson): Promise<WholeLesson> {
+  if (!lesson.loadSizing) return lesson
+  const [{ withSizingSteps }] = await Promise.all([
+    loadModule(() => import('../../../course/model/sizing-steps.ts')),
+    loadModule(lesson.loadSizing),
+  ])
+  return withSizingSteps(lab, lesson)
+}
+
+/** The index of the case to pose next, by lab. A case whose answer has been shown is not posed again at once. */
+const nextCases = new Map<string, number>()
 
 function labOfStep({ scenario }: ActiveStep): AnyLab {
   const lab = getLoadedLab(scenario.lab)
@@ -62,8 +76,9 @@ export function startLesson(lab: AnyLab, lesson: Lesson, index?: number, restore
 }
 
 /** Opens a step from its start. It plays at once unless it waits for the learner. */
-export function openStep(lab: AnyLab, lesson: Lesson, index: number, restored?: RestoredRun): Promise<Frame> {
-  const step = lesson.steps[index]
+export function openStep(lab: AnyLab, lesson: WholeLesson, index: number, restored?: RestoredRun): Promise<Frame> {
+  const declared = lesson.steps[index]
+  const step = declared?.case ? lesson.sizingSteps?.pose(nextCases.get(lab.id) ?? 0) : declared
   if (!step) throw new RangeError(`The lesson of ${lab.id} has no step ${index + 1}`)
   recordStepVisit(lab.id, lesson, index)
   if (!restored) history.replaceState(history.state, '', `#/${lab.id}?lesson=${index + 1}`)
@@ -74,6 +89,21 @@ export function openStep(lab: AnyLab, lesson: Lesson, index: number, restored?: 
   const scenario = buildScenario(lab, step.scenario)
   const start = { lesson, index, step, scenario, initial: scenario.params, move: NO_MOVE }
   return openRun({ ...start, phase: 'before', reached: false }, restored?.shared.position, restored)
+}
+
+/** Returns the active step with another of its cases, or with an answer to its case. */
+function withCase(active: ActiveStep, step: LessonStep): ActiveStep {
+  const scenario = buildScenario(labOfStep(active), step.scenario)
+  if (step.case) nextCases.set(scenario.lab, step.case.index + Number(step.case.value !== undefined))
+  return { ...active, step, scenario, initial: scenario.params, result: undefined, reached: false }
+}
+
+/** Poses a case, or plays the run at the learner's answer. A correct answer meets the step's goal. */
+export function openCase(step: LessonStep): void {
+  const { active } = useLesson.getState()
+  if (!active) return
+  if (step.case?.isCorrect) recordGoalMet(active.scenario.lab, active.lesson, step.key)
+  void openRun(withCase(active, step))
 }
 
 /** Opens a step's run at its start, or paused at `position`. */
@@ -96,7 +126,7 @@ function openRun(active: ActiveStep, position?: Position, restored?: RestoredRun
     comparison: readComparison(restored?.shared ?? {}),
     speed: step.speed ?? 1,
   })
-  const waits = isAwaitingAnswer(active) || step.stepThrough !== undefined
+  const waits = isAwaitingAnswer(active) || step.stepThrough !== undefined || (step.case && !step.trial)
   if (restored?.playing ?? (!position && !waits)) play()
   void loadResult(active)
   return opened
@@ -211,11 +241,13 @@ function getPhase({ scenario, position }: Frame, expected: ActiveStep, target: P
   return order < 0 ? 'before' : 'after'
 }
 
-/** Takes over a run from Undo or a link if the step's controls can produce it. Returns false if they cannot. */
+/** Takes over a run from Undo or a link if the step's controls or cases can produce it. Returns false if they cannot. */
 function adoptMove(active: ActiveStep, frame: Frame): boolean {
+  const found = active.step.case && active.lesson.sizingSteps?.find(frame.scenario)
   const move = findMove(labOfStep(active), active.step, frame.scenario)
-  if (!move) return false
-  const next = { ...withMove(active, move), phase: 'before' } as const
+  const adopted = found ? withCase(active, found) : move && withMove(active, move)
+  if (!adopted) return false
+  const next = { ...adopted, phase: 'before' } as const
   useLesson.setState({ active: next })
   void loadResult(next)
   return true

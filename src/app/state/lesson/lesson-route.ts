@@ -1,3 +1,4 @@
+import { listStepOutlines } from '../../../course/model/step-outline.ts'
 import { parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import type { LinkTarget } from '../../../scenario/sharing/codec.ts'
 import type { FileReadResult } from '../../../scenario/sharing/file.ts'
@@ -5,7 +6,8 @@ import type { SavedRun } from '../page/saved-run.ts'
 import { setSpeed } from '../run/playback.ts'
 import { fetchLabCore } from '../session/loaded-labs.ts'
 import { setSentence, setUndoHistory, showNotice, showTextNotice } from '../session/session.ts'
-import { fetchLesson, startLesson } from './lesson-player.ts'
+import { selectLabProgress, useProgress } from '../storage/progress.ts'
+import { completeLesson, fetchLesson, startLesson } from './lesson-player.ts'
 
 /** An address that names a lesson, with the run that its history entry saved. */
 interface LessonRoute {
@@ -21,21 +23,36 @@ export type LessonOpener = (route: LessonRoute) => Promise<unknown>
 /** Matches `#/gossip` and `#/gossip?lesson=3`, which describe no run. */
 const STEP_ADDRESS = /^#\/[^/?]+(\?lesson=[^&]*(&end)?)?$/
 
-/** Returns the index of the step that a link names. An unknown step is reported, and the saved step opens instead. */
+const readStepText = (link: string): string | null => new URLSearchParams(link.split('?')[1]).get('lesson')
+
+/** Returns the index of the step that a link names, if the lesson has it. */
 function readStepIndex(link: string, count: number): number | undefined {
-  const text = new URLSearchParams(link.split('?')[1]).get('lesson')
-  const number = Number(text)
-  if (Number.isInteger(number) && number >= 1 && number <= count) return number - 1
-  if (text !== null) showNotice(`This lesson has no step “${text.slice(0, 20)}”.`, [`Its steps are 1 to ${count}.`])
-  return undefined
+  const number = Number(readStepText(link))
+  return Number.isInteger(number) && number >= 1 && number <= count ? number - 1 : undefined
 }
 
-/** Loads a lab and its lesson. Resolves to undefined for an unknown lab. */
-export async function loadLessonOpener(id: string): Promise<LessonOpener | undefined> {
-  const [lab, lesson] = await Promise.all([fetchLabCore(id), fetchLesson(id)])
-  if (!lab || !lesson) return undefined
+/** The saved step opens in place of an unknown one. */
+function reportUnknownStep(link: string, count: number): void {
+  const text = readStepText(link)
+  if (text !== null) showNotice(`This lesson has no step “${text.slice(0, 20)}”.`, [`Its steps are 1 to ${count}.`])
+}
+
+/** Loads a lab and as much of its lesson as the step to open needs. Resolves to undefined for an unknown lab. */
+export async function loadLessonOpener(
+  id: string,
+  route: Omit<LessonRoute, 'opened'>,
+): Promise<LessonOpener | undefined> {
+  const [lab, declared] = await Promise.all([fetchLabCore(id), fetchLesson(id)])
+  if (!lab || !declared) return undefined
+  const count = listStepOutlines(declared).length
+  const wanted =
+    route.saved?.lessonStep ??
+    readStepIndex(route.link, count) ??
+    selectLabProgress(useProgress.getState(), id).tourStep
+  const lesson = wanted < declared.steps.length ? declared : await completeLesson(lab, declared)
   return ({ link, saved, opened }) => {
-    const index = saved?.lessonStep ?? readStepIndex(link, lesson.steps.length)
+    const index = saved?.lessonStep ?? readStepIndex(link, count)
+    if (index === undefined) reportUnknownStep(link, count)
     if (opened.kind !== 'lab' || (!saved && STEP_ADDRESS.test(link))) return startLesson(lab, lesson, index)
     const frame = startLesson(lab, lesson, index, {
       shared: opened.shared,

@@ -5,14 +5,21 @@ import { runAfterMove } from '../../../course/model/step-move.ts'
 import { runBackgroundJob } from '../run/simulation-connection.ts'
 import { NO_MOVE } from '../session/lesson.ts'
 
-async function measure(lab: AnyLab, { scenario, pauseAt, baseline }: DemonstrationRun): Promise<DemonstrationResult> {
-  const job = { kind: 'demonstration', lab: lab.id, run: { scenario, pauseAt, ...(baseline && { baseline }) } } as const
+async function measure(
+  lab: AnyLab,
+  { scenario, pauseAt, baseline, trial }: DemonstrationRun,
+): Promise<DemonstrationResult> {
+  const job = {
+    kind: 'demonstration',
+    lab: lab.id,
+    run: { scenario, pauseAt, ...(baseline && { baseline }), ...(trial && { trial }) },
+  } as const
   const { result } = await runBackgroundJob(job, () => undefined, new AbortController().signal)
   if (result.kind !== 'demonstration' || !result.outcome) throw new Error('The run never reaches its pause point.')
   return result.outcome
 }
 
-const results = new Map<LessonStep, Promise<DemonstrationResult>>()
+const results = new WeakMap<LessonStep, Promise<DemonstrationResult>>()
 
 /** Measures a step in a background worker. Successful results of untouched steps are cached. */
 export async function measureStep(

@@ -180,7 +180,7 @@ async function loadLabOfVisit(name: string, { link, saved }: Visit): Promise<Les
   const isLesson = !isEmbedded && (saved ? saved.lessonStep !== undefined : isLessonAddress)
   const [lab, opener] = await Promise.all([
     fetchLabFor(name, [link, saved?.run, saved?.origin?.run, saved?.replaced?.run].join('')),
-    isLesson ? loadLessonOpener(name) : undefined,
+    isLesson ? loadLessonOpener(name, { link, saved }) : undefined,
   ])
   if (!lab) await fetchLabs()
   return opener
@@ -243,8 +243,8 @@ function redirectToPlay(): void {
   if (lab && usePreferences.getState().fullWorkbench) history.replaceState(history.state, '', playLink(lab))
 }
 
-const loadLessonOpener = async (id: string): Promise<LessonOpener | undefined> =>
-  (await loadModule(() => import('../lesson/lesson-route.ts'))).loadLessonOpener(id)
+const loadLessonOpener = async (id: string, route: Pick<Visit, 'link' | 'saved'>): Promise<LessonOpener | undefined> =>
+  (await loadModule(() => import('../lesson/lesson-route.ts'))).loadLessonOpener(id, route)
 
 /** Applies the display options of a shared link. Unsupported speeds are ignored. */
 export function applyDisplayOptions({

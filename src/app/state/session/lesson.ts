@@ -1,7 +1,8 @@
 import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
-import type { LearnerMove, Lesson, LessonStep } from '../../../contract/lesson-step.ts'
+import type { LearnerMove, LessonStep } from '../../../contract/lesson-step.ts'
 import type { DemonstrationResult } from '../../../course/model/claim.ts'
+import type { WholeLesson } from '../../../course/model/sizing-steps.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 
 /**
@@ -12,7 +13,7 @@ export type StepPhase = 'before' | 'at' | 'after' | 'changed'
 
 /** The lesson step that the user has opened. */
 export interface ActiveStep {
-  readonly lesson: Lesson
+  readonly lesson: WholeLesson
   readonly index: number
   readonly step: LessonStep
   /** The parameter values with which the step opens. */
@@ -70,8 +71,8 @@ export const selectStepResult = ({ active }: LessonState): DemonstrationResult |
   active?.phase === 'at' ? active.result : undefined
 
 /** Returns the time of a step's pause point, once it is known. */
-export const getStepEnd = ({ step: { pauseAt }, result }: ActiveStep): Millis | undefined =>
-  'at' in pauseAt ? pauseAt.at : result?.position.time
+export const getStepEnd = ({ step: { pauseAt, trial }, result }: ActiveStep): Millis | undefined =>
+  'at' in pauseAt && !trial ? pauseAt.at : result?.position.time
 
 /** Whether a step is waiting for the user's prediction. */
 export const isAwaitingAnswer = ({ step, answer, reached }: ActiveStep): boolean =>

@@ -1,9 +1,10 @@
 import type { Lesson } from '../../../contract/lesson-step.ts'
 import { deriveLessonState, type LabProgress } from '../../../course/answers/progress.ts'
+import { listStepOutlines } from '../../../course/model/step-outline.ts'
 import { selectLabProgress, updateProgress, useProgress } from './progress.ts'
 
 function record(lab: string, lesson: Lesson, change: Partial<LabProgress>): void {
-  const steps = lesson.steps.map(({ key, turn }) => ({ key, hasGoal: turn !== undefined }))
+  const steps = listStepOutlines(lesson).map(({ key, hasGoal }) => ({ key, hasGoal }))
   updateProgress(lab, deriveLessonState({ ...useProgress.getState().labs[lab], ...change, steps }))
 }
 

@@ -34,6 +34,7 @@ export const lesson: Lesson<P> = {
   goal:
     'Explain why an autoscaler reacts late and flaps, and trade spare capacity against cost with ' +
     'cooldowns and forecasts.',
+  loadSizing: () => import('./sizing.ts'),
   steps: [
     {
       key: 'parts',

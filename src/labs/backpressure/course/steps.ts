@@ -38,6 +38,7 @@ export const lesson: Lesson<P> = {
   goal:
     'Explain why a larger queue cannot fix overload, and use watermarks or credit to slow producers ' +
     'without losing work.',
+  loadSizing: () => import('./sizing.ts'),
   steps: [
     {
       key: 'parts',

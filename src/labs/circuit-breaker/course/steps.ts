@@ -30,6 +30,7 @@ export const lesson: Lesson<P> = {
   goal:
     'Explain how failing fast protects both callers and an overloaded service, and tune when a breaker opens and ' +
     'closes.',
+  loadSizing: () => import('./sizing.ts'),
   steps: [
     {
       key: 'parts',

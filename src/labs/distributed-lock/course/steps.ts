@@ -26,6 +26,7 @@ const validWrites = metric<P>('Valid writes', 'rightWrites', 'so far', { tone: '
 
 export const lesson: Lesson<P> = {
   goal: 'Explain why a lock with a TTL cannot protect data by itself, and use fencing tokens to reject stale writes.',
+  loadSizing: () => import('./sizing.ts'),
   steps: [
     {
       key: 'parts',

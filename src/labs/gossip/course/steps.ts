@@ -36,6 +36,7 @@ export const lesson: Lesson<P> = {
   goal:
     'Explain how random gossip reaches every node without a leader, limit its traffic, and use ' +
     'it to detect failures.',
+  loadSizing: () => import('./sizing.ts'),
   steps: [
     {
       key: 'parts',

@@ -25,6 +25,7 @@ export const lesson: Lesson<P> = {
   goal:
     'Explain what readiness and liveness probes should check, and tune them to detect failures quickly ' +
     'without false alarms.',
+  loadSizing: () => import('./sizing.ts'),
   steps: [
     {
       key: 'parts',

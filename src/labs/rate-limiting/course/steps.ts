@@ -56,6 +56,7 @@ export const lesson: Lesson<P> = {
   goal:
     'Explain how a rate limiter protects a backend from bursts and noisy users, and choose its ' +
     'rate and burst size.',
+  loadSizing: () => import('./sizing.ts'),
   steps: [
     {
       key: 'parts',

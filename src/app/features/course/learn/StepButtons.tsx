@@ -1,17 +1,22 @@
 import { ChevronLeft, RotateCcw } from 'lucide-react'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Lesson } from '../../../../contract/lesson-step.ts'
 import { isSystem } from '../../../../contract/system/lab.ts'
+import { hasGoal, listStepOutlines } from '../../../../course/model/step-outline.ts'
 import { reportStep } from '../../../../course/model/step-text.ts'
 import {
   answerPrediction,
+  completeLesson,
   openStep,
   replayStep,
   resumeStep,
   skipToResult,
 } from '../../../state/lesson/lesson-player.ts'
 import { useEveningStop } from '../../../state/page/evening.ts'
+import { createRetryActions } from '../../../state/page/history.ts'
 import { continueInPlay } from '../../../state/routing/lab-tabs.ts'
-import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../../state/session/lesson.ts'
+import { type ActiveStep, isAwaitingAnswer, NO_MOVE, useLesson } from '../../../state/session/lesson.ts'
+import { showNotice } from '../../../state/session/session.ts'
 import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { loadModule } from '../../../ui/module-loading.ts'
@@ -26,10 +31,19 @@ export interface StepProps {
   readonly active: ActiveStep
 }
 
-/** Opens another step of the lesson and announces it. */
+/** Opens another step of the lesson and announces it. The last steps may have to load first. */
 export function goToStep({ lab, active }: StepProps, index: number): void {
-  void openStep(lab, active.lesson, index)
-  focusStepTitle()
+  const open = (lesson: Lesson): void => {
+    if (useLesson.getState().active?.step !== active.step) return
+    void openStep(lab, lesson, index)
+    focusStepTitle()
+  }
+  const retry = (): void => goToStep({ lab, active }, index)
+  if (index < active.lesson.steps.length) open(active.lesson)
+  else
+    completeLesson(lab, active.lesson).then(open, () =>
+      showNotice('The step could not be loaded.', [], createRetryActions(retry)),
+    )
 }
 
 type AfterLesson = ReturnType<typeof findAfterLesson>
@@ -45,6 +59,9 @@ function getFollowUp(lab: AnyLab, after: AfterLesson | undefined): { label: stri
   return { label, run: () => location.assign(link) }
 }
 
+const isGoalMet = ({ lab, active: { step, move, result, reached } }: StepProps): boolean | undefined =>
+  reached && result && (step.case?.isCorrect ?? reportStep(lab, step, move, result)?.solved)
+
 /** Returns the action that continues the lesson. One button performs all of them, so it keeps focus. */
 function getMainAction(
   props: StepProps,
@@ -55,10 +72,10 @@ function getMainAction(
   if (active.phase === 'changed') return { label: 'Resume lesson', run: resumeStep, primary: true }
   if (active.error !== undefined) return { label: 'Retry', run: replayStep, primary: true }
   if (isAwaitingAnswer(active)) return { label: 'Skip question', run: () => answerPrediction('skipped') }
-  const { step, move, result, reached } = active
-  if (!reached && !step.turn && move === NO_MOVE) return { label: 'Skip to result', run: () => void skipToResult() }
+  const { step, move, reached } = active
+  if (!reached && !hasGoal(step) && move === NO_MOVE) return { label: 'Skip to result', run: () => void skipToResult() }
   // An open goal does not block the lesson, but the button stands out only once it is met.
-  const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
+  const primary = !hasGoal(step) || isGoalMet(props)
   const next = findNextIndex(active, stop)
   if (next >= 0) return { label: 'Next', run: () => goToStep(props, next), primary }
   const { label, run } = getFollowUp(lab, after)
@@ -70,26 +87,24 @@ function getMainAction(
 /** Returns the step that Next opens, or -1. The evening passes over optional steps, unless the learner has entered them. */
 function findNextIndex({ index, lesson, step }: ActiveStep, stop: number | undefined): number {
   const takesAll = stop === undefined || step.isOptional
-  return lesson.steps.findIndex(({ isOptional }, at) => at > index && (takesAll || !isOptional))
+  return listStepOutlines(lesson).findIndex(({ isOptional }, at) => at > index && (takesAll || !isOptional))
 }
 
 /** Offers the steps that Next would pass over. */
 function OptionalSteps({ stop, ...props }: StepProps & { readonly stop: number | undefined }) {
-  const { index, lesson, reached } = props.active
+  const { index, reached } = props.active
   const next = findNextIndex(props.active, stop)
-  const last = next < 0 ? lesson.steps.length : next
-  if ((!reached && next >= 0) || last === index + 1) return null
+  if (!reached || next <= index + 1) return null
   return (
     <nav aria-label="Optional steps">
-      {next < 0 && <p>The lesson ends here.</p>}
       <button type="button" className="button plain" onClick={() => goToStep(props, index + 1)}>
-        Take optional steps {index + 2} to {last}
+        Take optional steps {index + 2} to {next}
       </button>
     </nav>
   )
 }
 
-const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.steps.length - 1
+const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === listStepOutlines(lesson).length - 1
 
 /** The buttons that continue, go back or replay. They are the last row, so that further offers do not move them. */
 export function StepButtons(props: StepProps) {
@@ -115,7 +130,7 @@ export function StepButtons(props: StepProps) {
       <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
         {label}
       </button>
-      {active.reached && <ResultCue key={active.step.key} isVerdict={active.step.turn !== undefined} />}
+      {active.reached && <ResultCue key={active.step.key} isVerdict={hasGoal(active.step)} />}
       <IconButton
         label="Previous step"
         icon={ChevronLeft}

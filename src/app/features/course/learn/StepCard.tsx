@@ -3,12 +3,14 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { fillTemplate } from '../../../../contract/display/text.ts'
 import { isLessonDone } from '../../../../course/answers/progress.ts'
 import { formatSettings } from '../../../../course/model/claim.ts'
+import { listStepOutlines } from '../../../../course/model/step-outline.ts'
 import { answerPrediction } from '../../../state/lesson/lesson-player.ts'
 import { useEveningStop } from '../../../state/page/evening.ts'
 import { nextTransition, previousTransition } from '../../../state/run/playback.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../../state/session/lesson.ts'
 import { selectLabProgress, useProgress } from '../../../state/storage/progress.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
+import { lazyComponent } from '../../../ui/lazy.tsx'
 import { Menu } from '../../../ui/Menu.tsx'
 import { LESSON } from '../outline/place.ts'
 import { useAfterRelease } from './after-release.ts'
@@ -18,6 +20,8 @@ import { StepControls } from './StepControls.tsx'
 import { StepOutcome } from './StepOutcome.tsx'
 import { StepText } from './StepText.tsx'
 import { YourTurn } from './YourTurn.tsx'
+
+const Calculation = lazyComponent('The case', () => import('./Calculation.tsx'))
 
 /** A lesson step: its text, task, result and navigation. `tool` is an extra button in the header. */
 export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactNode }) {
@@ -29,8 +33,9 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   const hasPredicted = typeof active.answer === 'number'
   const goals = useGoals(props)
   const isEvening = useEveningStop(lab.id, LESSON.key) !== undefined
-  const optional = lesson.steps.filter(({ isOptional }) => isOptional && isEvening).length
-  const position = `Step ${index + 1} of ${lesson.steps.length}${optional > 0 ? ` (${optional} optional)` : ''}`
+  const steps = listStepOutlines(lesson)
+  const optional = steps.filter(({ isOptional }) => isOptional && isEvening).length
+  const position = `Step ${index + 1} of ${steps.length}${optional > 0 ? ` (${optional} optional)` : ''}`
   const afterRelease = useAfterRelease()
   useEffect(() => {
     // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.
@@ -52,7 +57,7 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
               <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
             </>
           }
-          items={lesson.steps.map(({ key, title, isOptional }, to) => ({
+          items={steps.map(({ key, title, isOptional }, to) => ({
             key,
             label: `${to + 1}. ${title}`,
             ...(isOptional && isEvening && { note: 'Optional' }),
@@ -79,17 +84,23 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
         )}
         <Options active={active} fill={fill} />
         {step.stepThrough !== undefined && <StepThrough text={fill(step.stepThrough)} isDone={phase === 'at'} />}
-        {step.turn ? (
-          <YourTurn lab={lab} active={active} turn={step.turn} fill={fill} />
-        ) : (
-          <>
-            <StepControls lab={lab} active={active} />
-            <StepOutcome lab={lab} active={active} fill={fill} />
-          </>
-        )}
+        <Activity {...props} fill={fill} />
       </div>
       <StepButtons {...props} />
     </section>
+  )
+}
+
+/** The step's case, its goal, or else its controls and result. */
+function Activity({ lab, active, fill }: StepProps & { readonly fill: (text: string) => string }) {
+  const { lesson, step } = active
+  if (step.case && lesson.sizingSteps) return <Calculation lab={lab} active={active} steps={lesson.sizingSteps} />
+  if (step.turn) return <YourTurn lab={lab} active={active} turn={step.turn} fill={fill} />
+  return (
+    <>
+      <StepControls lab={lab} active={active} />
+      <StepOutcome lab={lab} active={active} fill={fill} />
+    </>
   )
 }
 
@@ -98,9 +109,9 @@ const goalNotes = { met: 'Goal met', open: 'Goal not met' } as const
 /** Returns the state of each step's goal, once the step has been visited. */
 function useGoals({ lab, active }: StepProps): readonly (keyof typeof goalNotes | undefined)[] {
   const progress = selectLabProgress(useProgress(), lab.id)
-  return active.lesson.steps.map(({ key, turn }) => {
+  return listStepOutlines(active.lesson).map(({ key, hasGoal }) => {
     if (progress.goalsMet?.[key]) return 'met'
-    return turn && progress.visited?.[key] && !isLessonDone(progress) ? 'open' : undefined
+    return hasGoal && progress.visited?.[key] && !isLessonDone(progress) ? 'open' : undefined
   })
 }
 
@@ -110,7 +121,7 @@ function Progress({ lab, active }: StepProps) {
   const goals = useGoals({ lab, active })
   return (
     <span className="step-progress" aria-hidden>
-      {active.lesson.steps.map(({ key }, index) => (
+      {listStepOutlines(active.lesson).map(({ key }, index) => (
         <span
           key={key}
           data-visited={visited?.[key]}

@@ -3,6 +3,7 @@
 import type { Challenge } from '../../../../../src/contract/challenge.ts'
 import { DESIGN, designOf } from '../../../../../src/contract/design/design-slot.ts'
 import type { Lesson } from '../../../../../src/contract/lesson-step.ts'
+import { hasGoal } from '../../../../../src/course/model/step-outline.ts'
 import type { CourseTask } from '../../../../../src/course/model/task-kinds.ts'
 
 /** Minutes for each unit of content. */
@@ -21,7 +22,7 @@ export const RATES = {
 
 export function estimateLesson({ steps }: Lesson): number {
   const predictions = steps.filter(({ prediction }) => prediction).length
-  const goals = steps.filter(({ turn }) => turn).length
+  const goals = steps.filter(hasGoal).length
   return Math.ceil(steps.length * RATES.step + predictions * RATES.prediction + goals * RATES.goal)
 }
 

@@ -57,7 +57,8 @@ function toEntry(lab: AnyLab, task: CourseTask): OutlineEntry {
 
 function toLessonEntry(lesson: Lesson): OutlineEntry {
   const steps = lesson.steps.filter(({ isOptional }) => !isOptional)
-  const evening = { steps: steps.map(({ key }) => key).join(' '), minutes: estimateLesson({ ...lesson, steps }) }
+  const required = steps.filter(({ isAdded }) => !isAdded)
+  const evening = { steps: required.map(({ key }) => key).join(' '), minutes: estimateLesson({ ...lesson, steps }) }
   return {
     kind: 'lesson',
     key: '',

@@ -6,6 +6,7 @@ import { getLabStatus } from '../../../../../src/app/features/course/practice/pr
 import { recordGoalMet, recordStepVisit } from '../../../../../src/app/state/storage/lesson-progress.ts'
 import { useProgress } from '../../../../../src/app/state/storage/progress.ts'
 import type { LabProgress, Progress } from '../../../../../src/course/answers/progress.ts'
+import { hasGoal } from '../../../../../src/course/model/step-outline.ts'
 import { labsWithLesson, loadLesson } from '../../../../lessons/load.ts'
 
 const progressOf = (lab: Partial<LabProgress>): Progress => ({
@@ -42,7 +43,7 @@ const lessonItem = () => listOutline('circuit-breaker', useProgress.getState())[
 
 test('a visited lesson leads to each unmet goal, and is done once they are met', async () => {
   const lesson = await visitAllSteps({})
-  for (const step of lesson.steps.filter(({ turn }) => turn)) {
+  for (const step of lesson.steps.filter(hasGoal)) {
     const link = `#/circuit-breaker?lesson=${lesson.steps.indexOf(step) + 1}`
     expect(lessonItem()).toMatchObject({ started: true, done: false, link })
     recordGoalMet('circuit-breaker', lesson, step.key)

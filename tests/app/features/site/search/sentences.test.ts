@@ -152,7 +152,10 @@ test('no log message or alert in the vocabulary is reported as not covered', () 
 test('no headline metric, and no term that a lesson defines, is reported as not covered', async () => {
   const lessons = await Promise.all(labsWithLesson.map((id) => loadLesson(id)))
   const texts = lessons.flatMap(({ steps }) => steps.map(({ text }) => withoutTermMarks(text)))
-  const terms = texts.flatMap((text) => text.split('**').filter((_, index) => index % 2 === 1))
+  // A rule's formula is bold too.
+  const terms = texts
+    .flatMap((text) => text.split('**').filter((_, index) => index % 2 === 1))
+    .filter((term) => !/[×÷]/.test(term))
   const labels = (await loadLabs()).flatMap(({ metrics }) => metrics.map(({ label }) => label))
   expect([...terms, ...labels, 'starvation'].filter((query) => search(query).nearest)).toEqual([])
 })

@@ -1,0 +1,179 @@
+// Turns a lab's sizing into lesson steps: the rule with an example, and the cases to calculate.
+import type { ParsedInput } from '../../base/quantity-text.ts'
+import type { Millis } from '../../base/units.ts'
+import type { BreakingPoint } from '../../contract/breaking-point.ts'
+import { fillTemplate } from '../../contract/display/text.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { Lesson, LessonStep } from '../../contract/lesson-step.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { PLAY } from '../../contract/play.ts'
+import type { Speed } from '../../contract/preset.ts'
+import type { Sizing } from '../../contract/sizing.ts'
+import type { Outcome } from '../../experiment/breaking-points/boundary.ts'
+import { listPresentValues, toValidValue, unitOf } from '../../experiment/breaking-points/quantity.ts'
+import { planTrial, withValues } from '../../experiment/breaking-points/trial.ts'
+import { presetScenario, type Scenario } from '../../scenario/scenario.ts'
+import { formatValue, getBareUnit, isCorrect, type Notation, readAnswer } from './calculation.ts'
+import { formatSettings } from './claim.ts'
+import { buildScenario } from './recipe.ts'
+import { isSameScenario } from './step-move.ts'
+import { CASE_STEP, RULE_STEP } from './step-outline.ts'
+
+const SPEEDS: readonly Speed[] = [0.5, 1, 2, 5, 10, 20, 50, 100]
+/** The most wall-clock time that a trial plays for. One that waits for a success usually ends much sooner. */
+const MAX_PLAYBACK: Millis = 15_000
+const MAX_PLAYBACK_TO_SUCCESS: Millis = 20_000
+
+/** What every step of a sizing has. */
+type Run = Pick<LessonStep, 'claims' | 'from' | 'isAdded' | 'pauseAt' | 'scenario' | 'screen' | 'speed' | 'trial'>
+
+/** The steps of one lab's sizing. A case is named by its index, which starts over after the last. */
+export class SizingSteps {
+  readonly sizing: Sizing
+  readonly #lab: AnyLab
+  readonly #point: BreakingPoint
+  readonly #notation: Notation
+
+  constructor(lab: AnyLab, sizing: Sizing) {
+    const point = sizing.breakingPoints.points.find(({ key }) => key === sizing.point)
+    if (!point) throw new Error(`${lab.id} has no breaking point named ${sizing.point}`)
+    this.sizing = sizing
+    this.#lab = lab
+    this.#point = point
+    this.#notation = { unit: unitOf(lab, point.quantity), noun: point.noun }
+  }
+
+  /** The unit of an answer that is typed without one. */
+  get bareUnit(): string {
+    return getBareUnit(this.#notation)
+  }
+
+  /** Returns all settings of a case, or without one of the example. */
+  paramsOf(index?: number): ParamValues {
+    const { breakingPoints, cases, example, set } = this.sizing
+    const own = index === undefined ? example : cases[index % cases.length]
+    return withValues(presetScenario(this.#lab, PLAY).params, { ...breakingPoints.calm, ...set, ...own })
+  }
+
+  #fill(text: string, params: ParamValues): string {
+    return fillTemplate(text, formatSettings(this.#lab, params))
+  }
+
+  format(value: number): string {
+    return formatValue(this.#notation, value)
+  }
+
+  #toRun(params: ParamValues, value: number): Run & { readonly trial: NonNullable<Run['trial']> } {
+    const { aftermath = 0, from = 0, screen, trial: index = 0 } = this.sizing
+    const valid = toValidValue(this.#lab, this.#point.quantity, value)
+    const { scenario, ...trial } = planTrial(this.#lab, this.#point, params, valid, index)
+    const playback = trial.success ? MAX_PLAYBACK_TO_SUCCESS : MAX_PLAYBACK
+    return {
+      scenario: { preset: PLAY, set: scenario.params, acts: scenario.acts, keepActs: false, seed: scenario.seed },
+      trial: { ...trial, aftermath },
+      pauseAt: { at: trial.until },
+      from,
+      speed: SPEEDS.find((speed) => (trial.until - from) / speed <= playback) ?? 200,
+      screen,
+      claims: [],
+      isAdded: true,
+    }
+  }
+
+  /** "The slowest safe start is 10 s + (4 − 1) × 5 s = **25 s**." */
+  #tellWorking(params: ParamValues): string {
+    const { limit, name, working } = this.sizing
+    return `The ${name} is ${this.#fill(working, params)} = **${this.format(limit(params))}**.`
+  }
+
+  /** Returns a run just beyond the limit, with the working as its result. */
+  #demonstrate(params: ParamValues): Run & Pick<LessonStep, 'result' | 'still'> {
+    const { breakingFactor, from = 0, limit } = this.sizing
+    const { quantity } = this.#point
+    const value = toValidValue(this.#lab, quantity, breakingFactor * limit(params))
+    const run = this.#toRun(params, value)
+    // Until the run plays, a slide must not show the value that breaks.
+    const still = { at: from, ...(quantity.kind === 'setting' && { set: { [quantity.key]: params[quantity.key] } }) }
+    const failure = `With ${this.sizing.subject} ${this.format(value)}, as in this run, ${run.trial.failureText}.`
+    return { ...run, still, result: `${this.#tellWorking(params)} ${failure}` }
+  }
+
+  teachRule(): LessonStep {
+    const params = this.paramsOf()
+    return { ...RULE_STEP, ...this.#demonstrate(params), text: this.#fill(this.sizing.text, params) }
+  }
+
+  /** The first case as a lecture tells it: the question, and then the answer over a run that breaks. */
+  solveFirstCase(): LessonStep {
+    const params = this.paramsOf(0)
+    const text = `${this.#fill(this.sizing.situation, params)} ${this.sizing.question}`
+    return { ...CASE_STEP, ...this.#demonstrate(params), text, case: { index: 0 } }
+  }
+
+  /** A case that waits for its answer. Its run has the case's settings and no fault. */
+  pose(index: number): LessonStep {
+    const params = this.paramsOf(index)
+    const { trial: _, ...run } = this.#toRun(params, this.sizing.limit(params))
+    const text = this.#fill(this.sizing.situation, params)
+    const scenario = { ...run.scenario, set: params, acts: [] }
+    return { ...CASE_STEP, ...run, scenario, text, result: '', case: { index } }
+  }
+
+  /** Reads what the learner has typed for a case. */
+  read(index: number, text: string): ParsedInput {
+    const range = this.#point.range(this.paramsOf(index))
+    const valid = range.map((end) => toValidValue(this.#lab, this.#point.quantity, end))
+    return readAnswer(text, this.#notation, valid)
+  }
+
+  /** A case with the trial at the learner's value. */
+  attempt(index: number, value: number): LessonStep {
+    const params = this.paramsOf(index)
+    const answer = { index, value, isCorrect: isCorrect(value, this.sizing.limit(params)) }
+    return { ...this.pose(index), ...this.#toRun(params, value), case: answer }
+  }
+
+  /** Returns the case, posed or attempted, that a run from a reload, a link or Undo belongs to. */
+  find(scenario: Scenario): LessonStep | undefined {
+    const values = listPresentValues(this.#lab, this.#point.quantity, scenario, Infinity).filter(Number.isFinite)
+    return this.sizing.cases
+      .flatMap((_, index) => [this.pose(index), ...values.map((value) => this.attempt(index, value))])
+      .find((step) => isSameScenario(buildScenario(this.#lab, step.scenario), scenario))
+  }
+
+  #tellRun(value: number, limit: number, outcome: Outcome, failure: string): string {
+    const [mildest, harshest] = this.#point.range(this.paramsOf())
+    const isMilder = (value - limit) * (harshest - mildest) < 0
+    const given = `With ${this.sizing.subject} ${this.format(toValidValue(this.#lab, this.#point.quantity, value))}`
+    if (outcome === 'unclear') return `${given}, the run came to harm, and recovered only by chance.`
+    const happened = `${given}, ${outcome === 'broke' ? failure : 'the run held'}`
+    if (isCorrect(value, limit)) return `${happened}.`
+    // A value on the promised side of the limit behaves as promised. Beyond it, the timing decides.
+    const isPromised = isMilder !== (this.sizing.findsBreak === true)
+    if (isPromised) return `${happened}, but that is ${isMilder ? 'not yet' : 'beyond'} the limit.`
+    const isLucky = (outcome === 'broke') === (this.sizing.findsBreak === true)
+    return isLucky ? `${happened}, but the rule does not promise that.` : `${happened}.`
+  }
+
+  /** Says what happened at the learner's value, and how the rule applies. A miss gets the rule in words too. */
+  explain({ case: answer, trial }: LessonStep, outcome: Outcome): string {
+    if (answer?.value === undefined || !trial) return ''
+    const params = this.paramsOf(answer.index)
+    const run = this.#tellRun(answer.value, this.sizing.limit(params), outcome, trial.failureText)
+    return [run, ...(answer.isCorrect ? [] : [`The rule is ${this.sizing.formula}.`]), this.#tellWorking(params)].join(
+      ' ',
+    )
+  }
+}
+
+/** A lesson whose steps have all loaded. */
+export interface WholeLesson extends Lesson {
+  readonly sizingSteps?: SizingSteps
+}
+
+/** Loads a lesson's sizing, if it has one, and appends its two steps. */
+export async function withSizingSteps(lab: AnyLab, { loadSizing, ...lesson }: Lesson): Promise<WholeLesson> {
+  if (!loadSizing) return lesson
+  const sizingSteps = new SizingSteps(lab, (await loadSizing()).sizing)
+  return { ...lesson, steps: [...lesson.steps, sizingSteps.teachRule(), sizingSteps.solveFirstCase()], sizingSteps }
+}

@@ -1,0 +1,38 @@
+import type { Sizing } from '../../../contract/sizing.ts'
+import { breakingPoints } from '../breaking-points.ts'
+import type { params } from '../params/index.ts'
+
+export const sizing: Sizing<typeof params> = {
+  breakingPoints,
+  point: 'lowTraffic',
+  name: 'lowest traffic',
+  subject: 'traffic of',
+  text:
+    'Many [breakers](breaker) judge only the calls in a **time window**, here the last {windowTime}. They stay closed ' +
+    'until it holds a **minimum of calls**, here {minimumCalls}. So in an outage, a breaker opens only if the traffic is ' +
+    'at least **minimum calls ÷ window**.',
+  formula: 'minimum calls ÷ window',
+  working: '{minimumCalls} ÷ {windowTime}',
+  limit: ({ minimumCalls, windowTime }) => minimumCalls / (windowTime / 1000),
+  breakingFactor: 0.75,
+  situation:
+    'This [breaker](breaker) opens when {failureRateToOpen} of the calls in the last {windowTime} have failed, but only ' +
+    'once that window holds {minimumCalls} calls. A call times out after {callTimeout}.',
+  question: 'What is the lowest steady traffic at which it still opens in an outage?',
+  // With resilience4j's default of a minute, no call counts as slow, so only the outage can open the breaker.
+  set: { profile: 'resilience4j', slowAfter: 60_000, trip: 'rate', window: 'time', arrivals: 'even', arrivalRate: 10 },
+  example: { minimumCalls: 20, windowTime: 10_000 },
+  cases: [
+    { minimumCalls: 100, windowTime: 20_000 },
+    { minimumCalls: 15, windowTime: 30_000 },
+    { minimumCalls: 90, windowTime: 60_000 },
+    { minimumCalls: 40, windowTime: 5000 },
+  ],
+  from: 1000,
+  screen: {
+    pictureHeight: 220,
+    metrics: ['failed', 'fallback'],
+    chart: 'outcomes',
+    series: ['answered', 'fallback', 'failed'],
+  },
+}
