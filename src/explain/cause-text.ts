@@ -72,7 +72,7 @@ function tellBothCauses(source: CauseSource, causes: Culprits & SecondCause): To
   if (harmful && isShared && !causes.cause) return { harmful }
   // No comparison shows a run with only this action, so its amount is not quoted.
   const second = isAlone
-    ? `${tell(source, [uses])}, which would also have done harm by itself.`
+    ? `${tell(source, [uses])}, which would ${harmful ? 'also ' : ''}have done harm by itself.`
     : `${tell(source, [uses], [added])}.`
   return { harmful, second: harmful ? introduce(precedes(uses, controls) ? 'Earlier' : 'Also', second) : second }
 }

@@ -19,7 +19,10 @@ const failing = (count: number): Draft => ({
 const words = (count: number): string => `${Array(count).fill('word').join(' ')}.`
 
 /** Each chapter lasts 100 ms, and its beats are 1 ms apart. */
-function tell(drafts: readonly (readonly Draft[])[], { harmTimes = [] as number[], mainChapter = -1, note = '' } = {}) {
+function tell(
+  drafts: readonly (readonly Draft[])[],
+  { harmTimes = [] as number[], mainChapter = -1 as number | null, note = '' } = {},
+) {
   const chapters = drafts.map(
     (beats, index): Chapter => ({
       heading: '',
@@ -32,7 +35,7 @@ function tell(drafts: readonly (readonly Draft[])[], { harmTimes = [] as number[
       })),
     }),
   )
-  return abridge({ chapters, beats: [], start: 0, from: 0, to: 0, mainChapter }, harmTimes)
+  return abridge({ chapters, beats: [], start: 0, from: 0, to: 0, mainChapter: mainChapter ?? undefined }, harmTimes)
 }
 
 const listTexts = ({ beats }: Pick<Chapter, 'beats'>) => beats.map(({ text }) => text)
@@ -113,6 +116,7 @@ describe('an outcome before the story’s end', () => {
 
   test.each<[string, readonly Draft[], Parameters<typeof tell>[1], number, string?]>([
     ['is left out if it is harmless', [response('It recovered.'), calm], {}, 2],
+    ['stays in a story with one fault', [response('It recovered.'), calm], { mainChapter: null }, 3],
     ['stays if harm was counted', [response('It recovered.'), calm], { harmTimes: [100] }, 3],
     ['stays if it ends a harmful event', [harm('It failed.'), calm], {}, 3],
     ['is only listed if it is unchanged', [harm('It failed.'), failing(9)], {}, 2, '9 failed.'],

@@ -96,6 +96,16 @@ test.each<[string, string, Partial<Record<'caption' | 'story' | 'why', RegExp>>,
     { story: /85 requests have been rejected since this action/, why: /as a result 85 requests were rejected/ },
   ],
   [
+    'a failed call has the reason that the model recorded',
+    'circuit-breaker/play?acts=3000:connectionErrors=0.9&at=9000',
+    { story: /A call failed because it could not connect/, why: /could not connect/ },
+  ],
+  [
+    'a cause is not “also” one if no other is named',
+    'gossip/play?acts=5446:fanout=1;8297:partition;17895:heal&at=30232',
+    { why: /“Partition”, which would have done harm by itself/ },
+  ],
+  [
     'work that outlasts the timeout is not called overload',
     'cascading-timeouts/play?acts=4000:arrivalRate=7;8000:callTimeout=400&at=20000',
     { story: /request failed\. The work at C takes longer than the timeout/ },

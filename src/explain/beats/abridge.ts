@@ -9,9 +9,11 @@ interface Foldable {
   readonly repeats: readonly Beat[]
   /** The last outcome is how the story ends, so it keeps its beat. */
   readonly isLast: boolean
+  /** Whether the story is about its fault. That the mechanism prevented any harm is then worth a beat. */
+  readonly isCentral: boolean
   /** Whether the chapter ended calmly, and no harm was counted in it. */
   readonly isHarmless: boolean
-  /** Whether it ended as the chapter before it did, apart from the numbers. */
+  /** Whether it ended as the chapter before it did, apart from names and numbers. */
   readonly isUnchanged: boolean
 }
 
@@ -47,7 +49,7 @@ function joinWithOutcome(action: Beat, outcome: Beat, note: string | undefined, 
  * Folds a chapter's repeated events into its outcome. If no event is left, the outcome joins the action. An outcome
  * that is harmless or unchanged adds little to the last event, which takes its place.
  */
-function abridgeChapter(chapter: Chapter, { isHarmless, isLast, isUnchanged, repeats }: Foldable): Chapter {
+function abridgeChapter(chapter: Chapter, { isCentral, isHarmless, isLast, isUnchanged, repeats }: Foldable): Chapter {
   const [action, ...events] = chapter.beats.filter((beat) => !repeats.includes(beat))
   const outcome = events.pop()
   if (!action || !outcome) return chapter
@@ -63,7 +65,7 @@ function abridgeChapter(chapter: Chapter, { isHarmless, isLast, isUnchanged, rep
     return fold([line], !isHarmless && !line.text.endsWith(outcome.text) && outcome.text)
   }
   // A harmful event would otherwise be the last word of a chapter that ended well.
-  const canEndOnEvent = !isLast && (events.at(-1)?.role === 'response' || !isCalm(outcome))
+  const canEndOnEvent = !isLast && !isCentral && (events.at(-1)?.role === 'response' || !isCalm(outcome))
   if (canEndOnEvent && isHarmless) return fold([action, ...events])
   if (canEndOnEvent && isUnchanged) return fold([action, ...events], outcome.text)
   return again ? fold([action, ...events, { ...outcome, text: appendFitting(outcome.text, again) }]) : chapter
@@ -83,8 +85,9 @@ export function abridge(incident: Incident, harmTimes: readonly Millis[]): Incid
     const next = all[index + 1]
     const hasHarm = harmTimes.some((time) => chapter.start <= time && time <= (next?.start ?? Infinity))
     const isHarmless = !hasHarm && chapter.beats.slice(-1).every(isCalm)
-    const isUnchanged = !isMain && endAlike(all[index - 1], chapter)
-    return abridgeChapter(chapter, { repeats, isLast: !next, isHarmless, isUnchanged })
+    const isCentral = isMain || incident.mainChapter === undefined
+    const isUnchanged = endAlike(all[index - 1], chapter)
+    return abridgeChapter(chapter, { repeats, isLast: !next, isCentral, isHarmless, isUnchanged })
   })
   return { ...incident, chapters, beats: chapters.flatMap(({ beats }) => beats) }
 }

@@ -7,7 +7,7 @@ import {
   type Outcomes,
   type Wording,
 } from '../../contract/beats.ts'
-import { TIMEOUT } from '../../kits/faults.ts'
+import { CLIENT_ERROR, CONNECTION_ERROR, SERVER_ERROR, TIMEOUT } from '../../kits/faults.ts'
 import { describeSmallWindow } from './captions/closed.ts'
 import { type BreakerCondition, overloadCycle } from './captions/index.ts'
 import { probeHangs } from './captions/tripped.ts'
@@ -26,6 +26,10 @@ const obstacles: Readonly<Record<number, string>> = {
   [SLOWED]: 'the backend was slow',
   [QUEUED]: 'the backend was overloaded',
   [LATE]: 'its work took too long',
+  [CONNECTION_ERROR]: 'it could not connect',
+  [TIMEOUT]: 'its response was lost',
+  [SERVER_ERROR]: 'the backend returned 5xx',
+  [CLIENT_ERROR]: 'the backend returned 4xx',
 }
 
 /** Gives the recorded cause of the call that has just failed. */

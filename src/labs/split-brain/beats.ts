@@ -241,7 +241,7 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
         ({ stalled: name }, run) =>
           !run.follows('saturated') && {
             title: 'A leader fell silent.',
-            text: `${name}’s **disk is stalled**, so it sends no heartbeats. To the others, that looks like a crash.`,
+            text: `${name}’s **disk is stalled**, so it sends no heartbeats. If that lasts, the others take it for a crash.`,
             object: `node-${name}`,
           },
       ),
