@@ -43,7 +43,7 @@ export interface BreakingPoint<V extends ParamValues = ParamValues> {
   readonly quantity: Quantity<keyof V & string>
   /** A value that production meets now and then. It only orders the results: the limit that it strains most is first. */
   readonly typical: number
-  /** Set if a working mechanism must break at the harshest value. It says why nothing broke, in place of "holds". */
+  /** Replaces the result if nothing breaks, where “holds” would praise a mechanism that never acts. */
   readonly ifNothingBreaks?: string
   /** Set if the same value fails in some runs and not in others. The search then takes coarser steps and more trials. */
   readonly isByChance?: true
@@ -80,6 +80,15 @@ export const atPhase = (start: Millis, period: Millis, phase: number): Millis =>
 
 /** Rounds an assumed value down to one significant digit, so that it reads as the estimate that it is: 47 becomes 40. */
 export function roundDown(value: number): number {
+  if (!Number.isFinite(value)) return value
   const [digits = '0', exponent = '0'] = value.toExponential(9).split('e')
   return Number(`${Math.trunc(Number(digits))}e${exponent}`)
 }
+
+/** The periods that a failure by chance can name. */
+const PERIODS: readonly Millis[] = [600_000, 300_000, 120_000, 60_000, 30_000, 10_000, 5000, 2000]
+const LEAST_PERIOD: Millis = 1000
+
+/** Returns the longest round period in which this rate brings at most so many requests. It keeps a trial short under load. */
+export const periodWith = (requests: number, rate: number): Millis =>
+  PERIODS.find((period) => (rate * period) / 1000 <= requests) ?? LEAST_PERIOD

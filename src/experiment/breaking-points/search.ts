@@ -27,8 +27,8 @@ import { listRoundValues } from './values.ts'
 /** How many trials must agree on a value. */
 const TRIALS = 24
 const TRIALS_BY_CHANCE = 32
-/** The events and samples that one breaking point may take, which is about 20 s of work. */
-const MAX_STEPS = 40_000_000
+/** The events and samples that one breaking point may take, which is about 10 s of work. */
+const MAX_STEPS = 8_000_000
 
 /** The results so far, in the order in which to show them. `done` of `total` breaking points have one. */
 export interface BreakingPointProgress {
@@ -85,7 +85,13 @@ function* findCauses({ lab, params, point }: Subject, { breaks, holds }: Values,
   const { circumstances = [] } = point
   const replay: Replay = function* (changed, value, trial) {
     if (point.whyNot?.(changed) !== undefined) return 'unclear'
-    return (yield* playTrial(lab, planTrial(lab, point, changed, value, trial), allowance)).outcome
+    try {
+      return (yield* playTrial(lab, planTrial(lab, point, changed, value, trial), allowance)).outcome
+    } catch (error) {
+      // The values stand even if other settings cannot be tried. Such a setting is then not named.
+      if (error instanceof UnfinishedTrialError) return 'unclear'
+      throw error
+    }
   }
   return {
     decidedBy: yield* findDeciding(lab, params, point.settings, known, replay),

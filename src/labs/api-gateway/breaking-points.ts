@@ -1,14 +1,12 @@
 import { formatDuration, type Millis } from '../../base/units.ts'
-import { type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import { type LabBreakingPoints, periodWith, roundDown } from '../../contract/breaking-point.ts'
 import type { GatewayParams } from './params/index.ts'
-
-const MINUTE = 60_000
 
 const settings = ['errorsInRow', 'openWait', 'maxFails', 'failTimeout', 'mostEjected', 'backends'] as const
 
-/** How long a trial watches the backends: several of NGINX's periods for counting failures, in whole minutes. */
-const periodOf = ({ failTimeout, guard }: GatewayParams): Millis =>
-  MINUTE * Math.max(2, guard === 'nginx' ? Math.ceil((3 * failTimeout) / MINUTE) : 0)
+/** How long a trial watches the backends. It covers two of NGINX's periods for counting failures. */
+const periodOf = ({ arrivalRate, failTimeout, guard }: GatewayParams): Millis =>
+  Math.max(periodWith(1000, arrivalRate), guard === 'nginx' ? 2 * failTimeout : 0)
 
 const whyNot = ({ guard }: GatewayParams): string | undefined =>
   guard === 'none' ? 'There is no passive health check, so a backend stays in rotation whatever it returns.' : undefined

@@ -6,7 +6,15 @@ import type { ChainParams } from './params/index.ts'
 const SECOND = 1000
 const MINUTE = 60_000
 
-const settings = ['retryAttempts', 'callTimeout', 'queueRoom', 'workers', 'cancels', 'passesDeadline'] as const
+const settings = [
+  'retryAttempts',
+  'callTimeout',
+  'queueRoom',
+  'workers',
+  'cancels',
+  'passesDeadline',
+  'begins',
+] as const
 
 /** The longest time for which a call or a user waits, in whole seconds. */
 const longestWaitOf = ({ callTimeout, patience }: ChainParams): Millis =>
@@ -27,7 +35,11 @@ function recoverFrom(length: Millis, values: ChainParams, phase: number) {
 export const breakingPoints: LabBreakingPoints<ChainParams> = {
   calm: { service: 'running', slowShare: 0, errorShare: 0, connectionErrors: 0, loss: 0, loadShape: 'steady' },
   assume: (values) => ({
-    patience: Math.max(5 * SECOND, values.callTimeout),
+    // Play's safeguards would hide the harm of a file's retries, and a server has none of them by default.
+    begins: 'anything',
+    cancels: false,
+    passesDeadline: false,
+    patience: Math.max(5 * SECOND, values.callTimeout * (values.perAttempt ? values.retryAttempts + 1 : 1)),
     serviceTime: Math.min(500, roundDown(shortestTimeout(values) / 4)),
     arrivalRate: roundDown(Math.min(50, serviceCapacity(values) / 2)),
   }),

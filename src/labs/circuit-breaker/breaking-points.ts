@@ -1,5 +1,5 @@
 import { formatDuration, type Millis } from '../../base/units.ts'
-import { atPhase, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import { atPhase, type LabBreakingPoints, periodWith, roundDown } from '../../contract/breaking-point.ts'
 import { breakerConfigOf } from './model/config.ts'
 import type { BreakerParams } from './params/index.ts'
 
@@ -13,8 +13,11 @@ function windowTimeOf(values: BreakerParams): Millis {
 }
 
 /** How long a trial waits for the breaker to open: a round time in which its window has been replaced twice. */
-const periodOf = (values: BreakerParams, least: Millis): Millis =>
-  Math.max(least, Math.ceil((2 * (windowTimeOf(values) + values.callTimeout)) / MINUTE) * MINUTE)
+function periodOf(values: BreakerParams, least: Millis): Millis {
+  const needed = 2 * (windowTimeOf(values) + values.callTimeout)
+  const unit = needed > MINUTE ? MINUTE : 5000
+  return Math.max(least, Math.ceil(needed / unit) * unit)
+}
 
 /** The time beyond which a call counts as a failure or as slow. */
 const slowLimitOf = (values: BreakerParams): Millis =>
@@ -60,7 +63,7 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       circumstances: ['arrivalRate'],
       range: () => [0.0001, 1],
       trial(values) {
-        const period = periodOf(values, 10 * MINUTE)
+        const period = periodOf(values, periodWith(3000, values.arrivalRate))
         return {
           // The question is about errors that the breaker counts, whichever those are.
           set: { countsConnectionErrors: true },

@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import { atPhase, faultLasting, type LabBreakingPoints, roundDown } from '../../contract/breaking-point.ts'
+import { probeDefaults } from '../../engines/health/container.ts'
 import type { HealthParams } from './params/index.ts'
 
 const SECOND = 1000
@@ -36,6 +37,12 @@ const timeToRemove = (values: HealthParams): Millis =>
 const timeToFailCheck = ({ checkFall, checkMode, dbInterval }: HealthParams): Millis =>
   checkMode === 'background' ? (checkFall + 1) * dbInterval : 0
 
+/** A probe kills each pod by itself, so a trial of that needs neither a large fleet nor its traffic. */
+const withFewPods = ({ arrivalRate, replicas }: HealthParams): Partial<HealthParams> => ({
+  replicas: Math.min(replicas, 2),
+  arrivalRate: Math.min(arrivalRate, 4),
+})
+
 /** The longest start that no probe's timing can cut short. */
 function safeStart(values: HealthParams): Millis {
   if (values.startupProbe) return values.startupDelay + (values.startupFall - 1) * values.startupPeriod
@@ -45,6 +52,13 @@ function safeStart(values: HealthParams): Millis {
 export const breakingPoints: LabBreakingPoints<HealthParams> = {
   calm: { hungShare: 0, db: 'up', api: 'up', cache: 'up', queue: 'up', probeLoss: 0, checkErrors: 0 },
   assume: (values) => ({
+    // A file without probes, such as a proxy's, must not get the limits of Play's quick ones.
+    liveReads: values.rotationBy === 'active' || values.outliers ? 'none' : 'own',
+    ...(values.outliers && values.rotationBy === 'readiness' && { readyReads: 'own' }),
+    livePeriod: probeDefaults.period,
+    liveFall: probeDefaults.failureThreshold,
+    readyPeriod: probeDefaults.period,
+    readyFall: probeDefaults.failureThreshold,
     arrivalRate: 4,
     startTime: Math.min(3000, roundDown(safeStart(values) / 2)),
   }),
@@ -67,6 +81,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
         const life = Math.min(startTime + timeToFailLiveness(values), timeToKill(values)) + values.grace
         const backoff = Math.min(values.backOffLongest, 2 ** KILLS_OF_A_LOOP * values.backOffFirst)
         return {
+          set: withFewPods(values),
           acts: [{ at, do: 'kill', with: { replica: 0 } }],
           until: at + KILLS_OF_A_LOOP * (life + backoff),
           harm: { probe: 'falseRestarts', atLeast: 1 },
@@ -87,6 +102,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       trial(values, length, phase) {
         const at = atPhase(LEAD, values.livePeriod, phase)
         return {
+          set: withFewPods(values),
           acts: [
             { at, set: { hungShare: 0.05 } },
             { at: at + length, do: 'heal' },
@@ -104,7 +120,16 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       quantity: { kind: 'length', act: 'dbDown' },
       typical: 10 * SECOND,
       isByChance: true,
-      settings: ['readyPeriod', 'readyFall', 'lbInterval', 'lbFall', 'dbInterval', 'checkFall'],
+      settings: [
+        'readyPeriod',
+        'readyFall',
+        'lbInterval',
+        'lbFall',
+        'dbInterval',
+        'checkFall',
+        'outlierErrors',
+        'outlierShare',
+      ],
       circumstances: ['readyReads'],
       whyNot: ({ outliers, readyReads, rotationBy }) =>
         rotationBy === 'readiness' && readyReads === 'none' && !outliers
@@ -134,6 +159,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       trial(values, length, phase) {
         const at = atPhase(LEAD, values.livePeriod, phase)
         return {
+          set: withFewPods(values),
           acts: faultLasting(length, at, 'dbDown', 'heal'),
           until: at + length + timeToFailCheck(values) + timeToFailLiveness(values),
           failure: [{ probe: 'falseRestarts', atLeast: 1 }],

@@ -19,9 +19,10 @@ export function assumeMissingValues(
 ): ParamValues {
   let assumed: ParamValues = {}
   for (let pass = 0; pass < PASSES; pass += 1) {
-    const entries = Object.entries(declared.assume({ ...params, ...assumed })).flatMap(([key, value]) => {
+    const values = { ...params, ...assumed }
+    const entries = Object.entries(declared.assume(values)).flatMap(([key, value]) => {
       const param = lab.params[key]
-      if (!param || value === undefined || given.includes(key) || param.shownWhen?.(params) === false) return []
+      if (!param || value === undefined || given.includes(key) || param.shownWhen?.(values) === false) return []
       return [[key, param.kind === 'number' ? clampToValid(param, Number(value)) : value] as const]
     })
     assumed = Object.fromEntries(entries)

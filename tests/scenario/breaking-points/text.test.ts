@@ -68,7 +68,16 @@ test.each([
   ['rate-limiting', { refill: 90, background: 7 }, {}],
   ['circuit-breaker', { callTimeout: 100 }, { arrivalRate: 5, serviceTime: 30 }],
   ['deployment-controller', { replicas: 1, strategy: 'recreate' }, { arrivalRate: 7, capacity: 25, startUp: 5000 }],
-  ['cascading-timeouts', { callTimeout: 400 }, { patience: 5000, serviceTime: 100, arrivalRate: 10 }],
+  [
+    'health-checks',
+    { outliers: true },
+    { liveReads: 'none', readyReads: 'own', readyPeriod: 10_000, readyFall: 3, arrivalRate: 4, startTime: 3000 },
+  ],
+  [
+    'cascading-timeouts',
+    { callTimeout: 400 },
+    { begins: 'anything', cancels: false, passesDeadline: false, patience: 5000, serviceTime: 100, arrivalRate: 10 },
+  ],
 ])('sizes what an import into %s of %j did not give', async (id, given, assumed) => {
   const loaded = await loadPlay(id, given)
   expect(assumeMissingValues(loaded.lab, loaded.declared, loaded.scenario.params, Object.keys(given))).toEqual(assumed)
