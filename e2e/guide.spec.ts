@@ -56,6 +56,8 @@ test('the keyboard follows the breaker’s experiment to its answer, and each st
   await page.keyboard.press('Enter')
   await runUntil(page, guideOf(page).getByRole('heading'))
   await expect(guideOf(page).getByRole('heading')).toContainText('When should a client stop calling')
+  await button(page, 'Breaking points').press('Enter')
+  await expect(page.getByRole('tab', { name: 'Breaking points', selected: true })).toBeVisible()
   await button(page, 'See it without the breaker').press('Enter')
   await expect(page.locator('.comparison-table')).toBeVisible()
 
@@ -94,7 +96,7 @@ test.describe('on a phone', () => {
       if (await guideOf(page).getByRole('heading').isVisible()) break
       await guideOf(page).locator('.primary').tap()
     }
-    await button(page, 'Open the lesson').tap()
+    await button(page, 'Open lesson').tap()
     await expect(page.locator('[data-step-screen]')).toBeVisible()
   })
 })

@@ -41,7 +41,11 @@ function findReaction(lab: AnyLab) {
 
 /** Counts the buttons, links, fields, tabs and sliders outside the picture and the diagram, with the skip links. */
 const countControls = (page: Page): Promise<number> =>
-  page.locator(CONTROLS).evaluateAll((controls) => controls.filter((control) => control.checkVisibility()).length)
+  page
+    .locator(CONTROLS)
+    .evaluateAll(
+      (controls) => controls.filter((control) => control.checkVisibility({ visibilityProperty: true })).length,
+    )
 
 function readAddress(page: Page) {
   const read = readLink(new URL(page.url()).hash, catalog)

@@ -136,7 +136,7 @@ export type Command =
   | { readonly kind: 'resume' }
   /** Cancels the unfinished command and leaves the run at its current position. */
   | { readonly kind: 'cancel' }
-  /** Returns a new frame with the digest and, optionally, the full log. With `preloadsGuide`, the code for `stops` begins to load. */
+  /** Returns a frame with the digest and, optionally, the full log. `preloadsGuide` fetches the code for `stops`. */
   | { readonly kind: 'inspect'; readonly log?: boolean; readonly preloadsGuide?: boolean }
 
 /** A command with an ID that the response echoes, and the optional chart window and view to include. */

@@ -30,8 +30,9 @@ function describeConfounder(log: ExperimentLog, seen: readonly Observation[]): s
         differsClearly(seen[index]!.params[name]!, seen[index - 1]!.params[name]!) &&
         !belongsTo(log, seen, index, name),
     )
-    if (other)
-      return `**${getParam({ params }, other).label}** changed too, so this run does not show what **${getParam({ params }, step.set).label}** did by itself.`
+    if (!other) continue
+    const { label } = getParam(log.lab, step.set)
+    return `**${getParam(log.lab, other).label}** changed too, so this run does not show what **${label}** did by itself.`
   }
   return undefined
 }

@@ -1,4 +1,6 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { labsWithBreakingPoints } from '../../../../labs/breaking-point-catalog.ts'
+import { showResultsTab } from '../../../state/page/panels.ts'
 import { openLesson } from '../../../state/routing/lab-tabs.ts'
 import { useSessionItems } from '../../../state/session/session.ts'
 import { suggestNext } from '../summary/hint.ts'
@@ -14,8 +16,13 @@ export function AnswerButtons({ lab }: { readonly lab: AnyLab }) {
           {suggestion.label}
         </button>
       )}
+      {labsWithBreakingPoints.includes(lab.id) && (
+        <button type="button" className="button" onClick={() => showResultsTab('breaking-points')}>
+          Breaking points
+        </button>
+      )}
       <button type="button" className="button" onClick={() => openLesson(lab)}>
-        Open the lesson
+        Open lesson
       </button>
     </>
   )

@@ -31,9 +31,11 @@ function canTakeFocus(): boolean {
   return focused === actedWith && !focused.matches(BUSY)
 }
 
+/** While one of these exists, Escape closes it or discards its draft. */
+const USES_ESCAPE = 'dialog[open], .menu-list, :popover-open, .chart-export[open], .number-field :focus'
+
 function continueOnEscape({ defaultPrevented, key }: KeyboardEvent): void {
-  if (key === 'Escape' && !defaultPrevented && !document.querySelector('dialog[open], .menu-list, :popover-open'))
-    play()
+  if (key === 'Escape' && !defaultPrevented && !document.querySelector(USES_ESCAPE)) play()
 }
 
 /**
