@@ -1,10 +1,10 @@
 import { type Caption, isCalm } from '../contract/caption.ts'
 import { type Difference, listDifferences } from '../contract/display/differences.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
 import type { Numbers } from '../contract/run-state.ts'
-import { type Figure, figuresOf } from '../contract/without.ts'
+import type { Figure } from '../contract/without.ts'
 import type { Position } from '../sim/model.ts'
+import { isHarm, listWeighedFigures, type NamedFigure, toFailuresKey } from './figures.ts'
 
 /** A cause must account for this share of an effect. */
 export const MAJORITY = 0.5
@@ -45,38 +45,8 @@ export interface Amounts {
   readonly total: Numbers
 }
 
-export type NamedFigure = readonly [key: string, figure: Figure]
-
-/** Lists the figures that accumulate. A system has none. */
-export const listFigures = ({ play }: AnyLab): readonly NamedFigure[] =>
-  play ? Object.entries(figuresOf(play.without)).filter(([, { isMomentary }]) => !isMomentary) : []
-
-/** Lists the figures that count the same thing in a run and in its replay without an action. */
-export const listWeighedFigures = (lab: AnyLab): readonly NamedFigure[] =>
-  listFigures(lab).filter(([, { isOfLatest }]) => !isOfLatest)
-
-/** The key under which a shortfall's failures are read. They leave out the requests that are still waiting. */
-const toFailuresKey = (key: string): string => `${key}.failures`
-
-/** Reads the lab's figures. A duration that has no value yet, such as the time to detect a crash, counts as 0. */
-export const readFigures = (lab: AnyLab, world: unknown, params: ParamValues, now: number): Numbers =>
-  Object.fromEntries(
-    listFigures(lab).flatMap(([key, { failures, read, unit }]) => {
-      const value = read(world, params, now)
-      const own = [key, unit ? value || 0 : value] as const
-      return failures ? [own, [toFailuresKey(key), failures.read(world, params, now)] as const] : [own]
-    }),
-  )
-
-/** Whether callers suffer what a figure counts. A count of successes also falls with the load, which harms nobody. */
-export const isHarm = ({ isBenefit, isInternal }: Figure): boolean => !isBenefit && !isInternal
-
 /** Whether a figure adds up over time, so that a part of the run has a value of its own. */
 export const isCumulative = ({ isLevel, isPeak, isStatistic }: Figure): boolean => !isLevel && !isPeak && !isStatistic
-
-/** Lists the figures whose totals What happened tells. */
-export const listToldFigures = (lab: AnyLab): readonly Figure[] =>
-  listFigures(lab).flatMap(([, figure]) => (isHarm(figure) || figure.isSymptom ? (figure.failures ?? figure) : []))
 
 const overWholeRun = (measure: Measure): Measure => ({ ...measure, periods: ['total'] })
 
@@ -102,10 +72,6 @@ export function listMeasures(lab: AnyLab, effect: Effect, actual: Amounts): read
   if (caption?.event?.isStandIn) return [...new Set([...shown, ...harms, ...figures])]
   return [...new Set([...shown, ...harmfulEvent, ...harms, event, ...figures])]
 }
-
-/** Keeps the items that pass a test, unless none does. */
-export const prefer = <Item>(items: readonly Item[], test: (item: Item) => boolean): readonly Item[] =>
-  items.some(test) ? items.filter(test) : items
 
 /** A difference between a run and a replay. */
 export interface ReplayDifference extends Difference {

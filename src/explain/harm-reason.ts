@@ -1,7 +1,7 @@
 // A run that has recovered no longer shows why callers were harmed, so this reads the reason at the time of the harm.
 import type { Position } from '../sim/model.ts'
 import { blamesControl, findUntested } from './counterfactual/replay-set.ts'
-import { listFigures } from './effect.ts'
+import { listFigures } from './figures.ts'
 import { findFastest, listRises } from './incident/harm.ts'
 import { type Investigation, readAccountAt } from './investigation.ts'
 import type { RecordedRun } from './recorded-run.ts'

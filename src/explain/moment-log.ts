@@ -6,7 +6,7 @@ import type { Figure } from '../contract/without.ts'
 import type { Position } from '../sim/model.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
-import { listToldFigures } from './effect.ts'
+import { listToldFigures } from './figures.ts'
 
 /** How much of Play's time passes between two readings of the caption. */
 const READING_PERIOD: Millis = 200

@@ -4,7 +4,7 @@ import { playSpeedOf } from '../contract/play.ts'
 import type { Figure } from '../contract/without.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
-import { listToldFigures } from './effect.ts'
+import { listToldFigures } from './figures.ts'
 
 /** The undisturbed run lasts this many seconds of playback, or this many events. */
 const SECONDS = 30

@@ -3,7 +3,8 @@ import type { ParamValues } from '../contract/param.ts'
 import type { Numbers } from '../contract/run-state.ts'
 import { findSelector } from '../contract/timeline.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
-import { isCumulative, listFigures, readFigures } from './effect.ts'
+import { isCumulative } from './effect.ts'
+import { listFigures, readFigures } from './figures.ts'
 
 /**
  * Observes a replay, and returns a function that reads its figures as the user saw them add up. Strategies that run

@@ -49,7 +49,7 @@ const LATER_TIERS = [
   { name: 'interpreter', roots: /\/src\/labs\/interpreter\.ts$/ },
   { name: 'charts', roots: CHARTS_ROOT },
   { name: 'workbench', roots: WORKBENCH_ROOTS },
-  { name: 'terms', roots: /\/glossary\/Definitions\.tsx$/ },
+  { name: 'terms', roots: /\/(glossary\/Definitions|diagram\/DiagramTooltip)\.tsx$/ },
   // These are preloaded when the page is idle.
   { name: 'panels', roots: /\/(CommandPalette|HelpDialog|ShareDialog|WhyPanel|EventLog|Challenges|PairedViews)\.tsx$/ },
   { name: 'icons', roots: /\/lucide-react\// },
@@ -61,6 +61,8 @@ export const LAB_ROOT = /\/src\/labs\/([^/]+)\/(?:lab\.ts|View\.tsx|course\/step
 export const BUILDER_ROOTS = ['system/lab.ts', 'app/features/builder/system/SystemOverview.tsx']
 /** A module that this many labs use is loaded with every lab. */
 const MIN_KIT_LABS = 10
+/** These labs are nearest to the budget, so the small modules that only other labs use get a chunk of their own. */
+const LARGEST_LABS = ['distributed-lock', 'gossip']
 /** Below this many characters of source, a request costs more than loading the code with every lab. */
 const MIN_CHUNK_LENGTH = 2200
 /** Each picture uses a different selection of these small modules, which would make a chunk of almost every one. */
@@ -133,7 +135,7 @@ function assignChunks(graph, ids) {
   const inLabs = reachable(graph, matching(LAB_ROOT), false)
   for (const id of reachable(graph, matching(DIAGRAM_ROOT), false)) if (inLabs.has(id)) assign(id, 'stage')
   const inBuilder = reachable(graph, matching(new RegExp(`/src/(${BUILDER_ROOTS.join('|')})$`)), false)
-  for (const [id, name] of groupByLabs(graph, matching(LAB_ROOT), new Set(names.keys()), inBuilder))
+  for (const [id, name] of groupByLabs(graph, matching(LAB_ROOT), new Set(names.keys()), inBuilder, inWorker))
     assign(id, inWorker.has(id) ? name : name.replace(/^lab-/, 'View-'))
   const inColumns = reachable(graph, matching(COLUMN_ROOTS), false)
   const partOf = (/** @type {Tier} */ { name, isBeyondPlay }, /** @type {string} */ id) =>
@@ -156,8 +158,9 @@ function assignChunks(graph, ids) {
  * @param {ReadonlySet<string>} taken
  * @param {ReadonlySet<string>} inBuilder What the builder uses. It gets chunks of its own, so that the builder does not
  *   load the rest of each lab whose engine it runs.
+ * @param {ReadonlySet<string>} inWorker
  */
-function groupByLabs(graph, roots, taken, inBuilder) {
+function groupByLabs(graph, roots, taken, inBuilder, inWorker) {
   /** @type {Map<string, Set<string>>} */
   const users = new Map()
   for (const root of roots.toSorted()) {
@@ -180,7 +183,8 @@ function groupByLabs(graph, roots, taken, inBuilder) {
   }
   const nameOf = (/** @type {string} */ id) => {
     const labs = labsOf(id)
-    if ([...reachable(graph, [id], false)].every(suitsEveryLab)) return 'kits'
+    if ([...reachable(graph, [id], false)].every(suitsEveryLab))
+      return inWorker.has(id) && !labs.some((lab) => LARGEST_LABS.includes(lab)) ? 'kits-other' : 'kits'
     if (labs.length === 1 && COURSE.test(id)) return `lesson-${labs[0]}`
     if (labs.length === 1 && /[\\/]src[\\/]labs[\\/]/.test(id)) return `lab-${labs[0]}`
     return `kit-${[...lengths.keys()].indexOf(labs.join())}`

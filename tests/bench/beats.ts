@@ -1,7 +1,7 @@
 import { formatEventTime, formatNumber } from '../../src/base/units.ts'
 import { describeChange } from '../../src/contract/display/text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { listFigures, readFigures } from '../../src/explain/effect.ts'
+import { listFigures, readFigures } from '../../src/explain/figures.ts'
 import { loadExplainer } from '../../src/explain/why-loader.ts'
 import { labIds, loadLab } from '../../src/labs/catalog.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'

@@ -1,7 +1,7 @@
 // How an incident is found in a run's log. The logs are written out, so nothing is simulated.
 import { describe, expect, test } from 'vitest'
 import type { PlannedAct } from '../../src/contract/preset.ts'
-import { listToldFigures } from '../../src/explain/effect.ts'
+import { listToldFigures } from '../../src/explain/figures.ts'
 import { listActions } from '../../src/explain/incident/actions.ts'
 import { toHarmPeriod, traceHarm } from '../../src/explain/incident/harm.ts'
 import { findIncidentSpan } from '../../src/explain/incident/span.ts'

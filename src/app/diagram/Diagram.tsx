@@ -2,8 +2,9 @@ import { LocateFixed, Maximize, Minus, Plus } from 'lucide-react'
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import type { ParamValues } from '../../contract/param.ts'
 import { topLevelState } from '../../machine/machine.ts'
+import { afterFirstPicture } from '../ui/first-picture.ts'
+import { lazyComponent } from '../ui/lazy.tsx'
 import { toRem } from '../ui/text-scale.ts'
-import { DiagramTooltip } from './DiagramTooltip.tsx'
 import type { LiveDiagramSettings } from './diagram-frame.ts'
 import type { DiagramProps } from './diagram-props.ts'
 import { forgetFocus, rememberFocus, restoreFocus } from './focus.ts'
@@ -18,6 +19,9 @@ import { findAdjacentTransition, findLastEntryTransition, getEdgeEndpoints } fro
 import { type LoadedLayout, useDiagramLayout } from './use-layout.ts'
 import { useScrollToActiveState } from './use-scroll-to-state.ts'
 import { useSettingLinks } from './use-setting-links.ts'
+
+const DiagramTooltip = lazyComponent('The tooltip', () => afterFirstPicture(() => import('./DiagramTooltip.tsx')))
+
 import './diagram.css'
 import './drawing.css'
 

@@ -25,7 +25,15 @@ const refresh = 250
  * Describes the hovered or focused element, with how often and when a transition was last taken. A screen reader skips
  * the states and the keys, which it has from the element's name and from the diagram.
  */
-export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame, playing }: DiagramTooltipProps) {
+export default function DiagramTooltip({
+  id,
+  target,
+  definition,
+  toDrawn,
+  offset,
+  frame,
+  playing,
+}: DiagramTooltipProps) {
   const tip = useRef<HTMLDivElement>(null)
   const [, setTick] = useState(0)
   useEffect(() => {

@@ -1,6 +1,7 @@
 // Answers “what happened before this calm?”. Any harm is over, so it weighs the totals of the whole run.
 import type { ControlUses } from '../act-history.ts'
-import { isHarm, listWeighedFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
+import { MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
+import { isHarm, listWeighedFigures } from '../figures.ts'
 import { type Causes, type Culprits, namesNothing } from './causes.ts'
 import { endsCulprit, findUnfixed, measureGain, preferUnnamedCause, withFix } from './fix.ts'
 import { allBut, isRecorded, type ReplaySet, roleOf, takesBackOneOf } from './replay-set.ts'

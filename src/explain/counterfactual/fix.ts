@@ -1,7 +1,8 @@
 // Tests whether the latest action helped, by the replay that lacks it.
 import type { Difference } from '../../contract/display/differences.ts'
 import { type ControlUses, isSameDrag } from '../act-history.ts'
-import { type Amounts, compare, isHarm, listWeighedFigures, type Measure, type NamedFigure, prefer } from '../effect.ts'
+import { type Amounts, compare, type Measure } from '../effect.ts'
+import { isHarm, listWeighedFigures, type NamedFigure, prefer } from '../figures.ts'
 import type { Causes, Culprits } from './causes.ts'
 import { listTakenBack, type ReplaySet, roleOf, takesBackOneOf } from './replay-set.ts'
 import { findSecondCause } from './weighing.ts'

@@ -1,6 +1,7 @@
 // Answers “what causes this trouble?”, for a caption that reports harm and for a single event.
 import type { ControlUses } from '../act-history.ts'
-import { isHarm, listWeighedFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
+import { MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
+import { isHarm, listWeighedFigures } from '../figures.ts'
 import { type Causes, type Culprits, namesNothing, type SecondCause } from './causes.ts'
 import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, withFix } from './fix.ts'
 import { allBut, blamesControl, isRecorded, isStillOn, type ReplaySet, roleOf } from './replay-set.ts'

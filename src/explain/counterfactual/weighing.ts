@@ -2,18 +2,8 @@
 import type { Cause } from '../../contract/account.ts'
 import type { Difference } from '../../contract/display/differences.ts'
 import type { ControlUses } from '../act-history.ts'
-import {
-  type Amounts,
-  compare,
-  findRemovedShare,
-  isHarm,
-  listWeighedFigures,
-  MAJORITY,
-  type Measure,
-  type NamedFigure,
-  OCCURRENCES,
-  prefer,
-} from '../effect.ts'
+import { type Amounts, compare, findRemovedShare, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
+import { isHarm, listWeighedFigures, type NamedFigure, prefer } from '../figures.ts'
 import type { Removal } from '../replays.ts'
 import { type Culprits, type Harm, NO_CULPRITS, type SecondCause } from './causes.ts'
 import { allBut, blamesControl, hasActed, isRecorded, listTakenBack, type ReplaySet, roleOf } from './replay-set.ts'

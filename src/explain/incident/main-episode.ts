@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { sum } from '../../base/math.ts'
 import { type Episode, isInForce } from '../../scenario/episodes.ts'
-import { prefer } from '../effect.ts'
+import { prefer } from '../figures.ts'
 import type { FigureSample } from '../moment-log.ts'
 import { findFastest, type HarmCourse, type Rise } from './harm.ts'
 

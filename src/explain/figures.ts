@@ -1,0 +1,38 @@
+import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
+import type { Numbers } from '../contract/run-state.ts'
+import { type Figure, figuresOf } from '../contract/without.ts'
+
+export type NamedFigure = readonly [key: string, figure: Figure]
+
+/** Lists the figures that accumulate. A system has none. */
+export const listFigures = ({ play }: AnyLab): readonly NamedFigure[] =>
+  play ? Object.entries(figuresOf(play.without)).filter(([, { isMomentary }]) => !isMomentary) : []
+
+/** Lists the figures that count the same thing in a run and in its replay without an action. */
+export const listWeighedFigures = (lab: AnyLab): readonly NamedFigure[] =>
+  listFigures(lab).filter(([, { isOfLatest }]) => !isOfLatest)
+
+/** The key under which a shortfall's failures are read. They leave out the requests that are still waiting. */
+export const toFailuresKey = (key: string): string => `${key}.failures`
+
+/** Reads the lab's figures. A duration that has no value yet, such as the time to detect a crash, counts as 0. */
+export const readFigures = (lab: AnyLab, world: unknown, params: ParamValues, now: number): Numbers =>
+  Object.fromEntries(
+    listFigures(lab).flatMap(([key, { failures, read, unit }]) => {
+      const value = read(world, params, now)
+      const own = [key, unit ? value || 0 : value] as const
+      return failures ? [own, [toFailuresKey(key), failures.read(world, params, now)] as const] : [own]
+    }),
+  )
+
+/** Whether callers suffer what a figure counts. A count of successes also falls with the load, which harms nobody. */
+export const isHarm = ({ isBenefit, isInternal }: Figure): boolean => !isBenefit && !isInternal
+
+/** Lists the figures whose totals What happened tells. */
+export const listToldFigures = (lab: AnyLab): readonly Figure[] =>
+  listFigures(lab).flatMap(([, figure]) => (isHarm(figure) || figure.isSymptom ? (figure.failures ?? figure) : []))
+
+/** Keeps the items that pass a test, unless none does. */
+export const prefer = <Item>(items: readonly Item[], test: (item: Item) => boolean): readonly Item[] =>
+  items.some(test) ? items.filter(test) : items
