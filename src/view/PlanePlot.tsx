@@ -8,7 +8,7 @@ const LEFT = 44
 const RIGHT = 20
 const TOP = 26
 const BOTTOM = 40
-/** Beyond this share of the width, a curve's name stands above its end, because there is no room after it. */
+/** Beyond this share of the width, a curve's name stands below its end, because there is no room after it. */
 const LABEL_REACH = 0.6
 const DASHES = ['', '2 4', '10 4', '10 3 2 3']
 
@@ -80,7 +80,7 @@ function Drawing({ x, y, curves, here, width, height }: XYPlot & { readonly widt
             key={name}
             data-object={object}
             x={left(end[0]) + 6}
-            y={top(end[1]) - (isAtEdge ? 10 : 0)}
+            y={top(end[1]) + (isAtEdge ? 14 : 0)}
             textAnchor={isAtEdge ? 'end' : 'start'}
           >
             {name}

@@ -3,6 +3,7 @@ import type { ParsedInput } from '../../base/quantity-text.ts'
 import type { Millis } from '../../base/units.ts'
 import type { BreakingPoint } from '../../contract/breaking-point.ts'
 import { fillTemplate } from '../../contract/display/text.ts'
+import { inSentence } from '../../contract/display/tuning-text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Lesson, LessonStep } from '../../contract/lesson-step.ts'
 import type { ParamValues } from '../../contract/param.ts'
@@ -13,6 +14,7 @@ import type { Outcome } from '../../experiment/breaking-points/boundary.ts'
 import { listPresentValues, toValidValue, unitOf } from '../../experiment/breaking-points/quantity.ts'
 import { planTrial, withValues } from '../../experiment/breaking-points/trial.ts'
 import { presetScenario, type Scenario } from '../../scenario/scenario.ts'
+import { nameSettings } from '../../scenario/setting-names.ts'
 import { formatValue, getBareUnit, isCorrect, type Notation, readAnswer } from './calculation.ts'
 import { formatSettings } from './claim.ts'
 import { buildScenario } from './recipe.ts'
@@ -106,7 +108,9 @@ export class SizingSteps {
   /** The first case as a lecture tells it: the question, and then the answer over a run that breaks. */
   solveFirstCase(): LessonStep {
     const params = this.paramsOf(0)
-    const text = `${this.#fill(this.sizing.situation, params)} ${this.sizing.question}`
+    // The room calculates while one slide is shown, so that has the question and the settings that it needs.
+    const given = Array.from(this.sizing.working.matchAll(/\{(\w+)\}/g), ([, name = '']) => name)
+    const text = `With ${nameSettings(this.#lab, given, params, params)}, ${inSentence(this.sizing.question)}`
     return { ...CASE_STEP, ...this.#demonstrate(params), text, case: { index: 0 } }
   }
 

@@ -18,7 +18,7 @@ export const sizing: Sizing<typeof params> = {
   situation:
     'This [breaker](breaker) opens when {failureRateToOpen} of the calls in the last {windowTime} have failed, but only ' +
     'once that window holds {minimumCalls} calls. A call times out after {callTimeout}.',
-  question: 'What is the lowest steady traffic at which it still opens in an outage?',
+  question: 'What is the lowest steady traffic at which the breaker still opens in an outage?',
   // With resilience4j's default of a minute, no call counts as slow, so only the outage can open the breaker.
   set: { profile: 'resilience4j', slowAfter: 60_000, trip: 'rate', window: 'time', arrivals: 'even', arrivalRate: 10 },
   example: { minimumCalls: 20, windowTime: 10_000 },

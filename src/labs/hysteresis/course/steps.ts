@@ -25,8 +25,8 @@ export const lesson: Lesson<typeof params> = {
       screen: { ...single, metrics: [changes] },
       why: { question: 'Why did it turn on?', part: 'own.turnsOn' },
       result:
-        'Utilization rose to {level}, and the switch turned on {delay} later. The readings scatter around the [true ' +
-        'value](level) because of measurement **noise**. Far from the threshold, this noise does no harm.',
+        'Utilization rose to {level}, and the switch turned on {delay} later. The readings scatter around the true ' +
+        'value because of measurement **noise**. Far from the threshold, this noise does no harm.',
       claims: [{ state: 'own.on' }, { value: 'changes', equals: 1 }, { value: 'delay', atMost: 500 }],
     },
     {

@@ -18,7 +18,7 @@ export const sizing: Sizing<typeof params> = {
   situation:
     'This [bucket](tokens) holds {capacity} tokens and refills at {refill}. Each call costs {cost} tokens. The client has ' +
     'been idle for a long time.',
-  question: 'How many calls can it send at once, with none rejected?',
+  question: 'How many calls can an idle client send at once, with none rejected?',
   set: { background: 0 },
   example: { capacity: 20, refill: 4, cost: 2 },
   cases: [

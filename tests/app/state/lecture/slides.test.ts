@@ -46,6 +46,15 @@ test.each(labsWithLesson)('the slides of %s have every word of its steps’ text
   }
 })
 
+test.each(labsWithLesson.slice(0, 7))('a case of %s has one slide to calculate at, before its run', async (id) => {
+  const slides = await listStepSlides(id, 'case')
+  expect(slides.slice(0, 2).map(({ address, shows }) => `${address} ${shows}`)).toEqual([
+    'case.1 start',
+    'case.2 motion',
+  ])
+  expect(slides[0]?.text).toMatch(/^With .*\d.*\d.*\?$/)
+})
+
 test('a prediction waits, then runs, and then gives its answer', async () => {
   const slides = await listStepSlides('circuit-breaker', 'no-breaker')
   expect(slides.map(({ role, shows }) => `${role} ${shows}`)).toEqual([

@@ -42,15 +42,18 @@ export default function Calculation(props: CalculationProps) {
       {value === undefined && <AnswerForm key={index} steps={steps} index={index} />}
       <div className="step-outcome case-outcome" aria-live="polite">
         {value !== undefined && <Verdict {...props} value={value} />}
+        {value !== undefined && active.reached && (
+          <button type="button" className={isCorrect ? 'button' : 'button primary'} onClick={poseNext}>
+            Try another case
+          </button>
+        )}
       </div>
-      {value !== undefined && active.reached && (
-        <button type="button" className={isCorrect ? 'button' : 'button primary'} onClick={poseNext}>
-          Try another case
-        </button>
-      )}
     </section>
   )
 }
+
+/** On a phone, the step's buttons would cover the field. */
+const reveal = (field: HTMLElement | null): void => field?.scrollIntoView({ block: 'nearest' })
 
 function AnswerForm({ index, steps }: Pick<CalculationProps, 'steps'> & { readonly index: number }) {
   const [text, setText] = useState('')
@@ -70,6 +73,7 @@ function AnswerForm({ index, steps }: Pick<CalculationProps, 'steps'> & { readon
       <label htmlFor={id}>Your answer</label>
       <input
         id={id}
+        ref={reveal}
         autoComplete="off"
         enterKeyHint="go"
         maxLength={40}

@@ -30,7 +30,7 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   const body = useRef<HTMLDivElement>(null)
   const fill = (text: string): string => fillTemplate(text, formatSettings(lab, active.initial))
   const hasMoved = active.move !== NO_MOVE
-  const hasPredicted = typeof active.answer === 'number'
+  const hasPredicted = typeof active.answer === 'number' || step.case?.value !== undefined
   const goals = useGoals(props)
   const isEvening = useEveningStop(lab.id, LESSON.key) !== undefined
   const steps = listStepOutlines(lesson)
