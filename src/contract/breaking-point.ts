@@ -87,8 +87,8 @@ export function roundDown(value: number): number {
 
 /** The periods that a failure by chance can name. */
 const PERIODS: readonly Millis[] = [600_000, 300_000, 120_000, 60_000, 30_000, 10_000, 5000, 2000]
-const LEAST_PERIOD: Millis = 1000
+const MIN_PERIOD: Millis = 1000
 
 /** Returns the longest round period in which this rate brings at most so many requests. It keeps a trial short under load. */
 export const periodWith = (requests: number, rate: number): Millis =>
-  PERIODS.find((period) => (rate * period) / 1000 <= requests) ?? LEAST_PERIOD
+  PERIODS.find((period) => (rate * period) / 1000 <= requests) ?? MIN_PERIOD

@@ -63,7 +63,8 @@ test.each(draw(fc.record({ minimumCalls: between(10, 100), seconds: between(10, 
     const settings = { profile: 'polly', minimumCalls, windowTime: 1000 * seconds }
     const { breaks, holds } = await search('circuit-breaker', 'lowTraffic', settings)
     // A window moves by whole buckets, and can hold a call at each of its ends.
-    const [enough, tooFew] = [minimumCalls / (0.9 * seconds), (minimumCalls - 1) / seconds]
+    const enough = minimumCalls / (0.9 * seconds)
+    const tooFew = (minimumCalls - 1) / seconds
     expect(holds).toBeGreaterThanOrEqual(tooFew)
     expect(holds / STEP).toBeLessThanOrEqual(enough)
     expect(breaks).toBeLessThanOrEqual(enough)

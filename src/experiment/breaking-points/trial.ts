@@ -80,7 +80,8 @@ function judgeAbsence({ failure, success }: Trial): Outcome {
 export function* playTrial(lab: AnyLab, trial: PlannedTrial, allowance: Allowance): Work<PlayedTrial> {
   const run = startRun(lab, trial.scenario)
   const watch = (condition?: Condition) => (condition ? conditionChecker(lab, run, condition) : () => false)
-  const [hasSucceeded, isHarmed] = [watch(trial.success), watch(trial.harm)]
+  const hasSucceeded = watch(trial.success)
+  const isHarmed = watch(trial.harm)
   const failures = (trial.failure ?? []).map(watch)
   const step = lab.sampleInterval * Math.ceil(trial.until / lab.sampleInterval / MAX_CHECKS)
   let harmedAt: Millis | undefined

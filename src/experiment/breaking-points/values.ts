@@ -34,7 +34,8 @@ export function listRoundValues(
   unit: Unit,
   isCoarse = false,
 ): readonly number[] {
-  const [low, high] = [Math.min(mildest, harshest), Math.max(mildest, harshest)]
+  const low = Math.min(mildest, harshest)
+  const high = Math.max(mildest, harshest)
   const values = listAll(unit, isCoarse).filter((value) => value >= low && value <= high)
   return harshest < mildest ? values.toReversed() : values
 }

@@ -4,12 +4,19 @@ import { HELM_TEMPLATE, readYaml } from './yaml.ts'
 
 const RESILIENCE4J = '(?:CircuitBreaker|RateLimiter|Retry|TimeLimiter|Bulkhead)'
 
-/** Matches `hystrix.command.default.…`, the annotation, or a key without its prefix: `circuitBreaker.requestVolumeThreshold`. */
-export const HYSTRIX =
-  /^[ \t]*hystrix(?:\.command\.|:)|@Hystrix(?:Command|Property)\b|\bcircuitBreaker\.(?:requestVolumeThreshold|sleepWindowInMilliseconds)\b/m
+const anyOf = (...patterns: readonly RegExp[]): RegExp =>
+  new RegExp(patterns.map(({ source }) => source).join('|'), 'm')
+
+/** Matches `hystrix.command.default.…`, an annotation, or a key without its prefix, such as `circuitBreaker.…`. */
+export const HYSTRIX = anyOf(
+  /^[ \t]*hystrix(?:\.command\.|:)|@Hystrix(?:Command|Property)\b/,
+  /\bcircuitBreaker\.(?:requestVolumeThreshold|sleepWindowInMilliseconds)\b/,
+)
 /** Matches the first lines of a section, or a server's check: `check inter 2000 fall 2`. */
-export const HAPROXY =
-  /^[ \t]*(?:backend|frontend|listen) [\w.-]+[ \t]*\r?\n[ \t]+(?:bind|mode|balance|server|option|timeout) |\b(?:check|default-server)[ \t]+(?:inter|fall|rise)[ \t]+\d/m
+export const HAPROXY = anyOf(
+  /^[ \t]*(?:backend|frontend|listen) [\w.-]+[ \t]*\r?\n[ \t]+(?:bind|mode|balance|server|option|timeout) /,
+  /\b(?:check|default-server)[ \t]+(?:inter|fall|rise)[ \t]+\d/,
+)
 
 /** Formats that users are likely to try but that no importer reads, each with what to import instead. */
 const unsupported: readonly (readonly [pattern: RegExp, message: string])[] = [

@@ -79,7 +79,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       trial(values, startTime, phase) {
         const at = atPhase(LEAD, values.startupProbe ? values.startupPeriod : values.livePeriod, phase)
         const life = Math.min(startTime + timeToFailLiveness(values), timeToKill(values)) + values.grace
-        const backoff = Math.min(values.backOffLongest, 2 ** KILLS_OF_A_LOOP * values.backOffFirst)
+        const backoff = Math.min(values.backOffLongest, (1 << KILLS_OF_A_LOOP) * values.backOffFirst)
         return {
           set: withFewPods(values),
           acts: [{ at, do: 'kill', with: { replica: 0 } }],

@@ -6,7 +6,7 @@ import type { LimiterParams } from './params/index.ts'
 
 const LEAD: Millis = 1000
 /** A rate that exceeds the limit by less than this share is tried for as long as one that exceeds it by this much. */
-const LEAST_EXCESS = 0.01
+const MIN_EXCESS = 0.01
 
 const settings = [
   'limit',
@@ -91,7 +91,7 @@ export const breakingPoints: LabBreakingPoints<LimiterParams> = {
       trial(values, rate) {
         // A slight excess takes long to use up what the limiter had in store.
         const excess = rate / sustainedRateOf(values) - 1
-        const cycles = excess > 0 ? 2 + 1 / Math.max(LEAST_EXCESS, excess) : 2
+        const cycles = excess > 0 ? 2 + 1 / Math.max(MIN_EXCESS, excess) : 2
         return { ...rejection, set: { gaps: 'even' }, until: Math.ceil(LEAD + cycles * memoryOf(values) + 3000 / rate) }
       },
     },

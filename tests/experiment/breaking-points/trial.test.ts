@@ -5,7 +5,9 @@ import { planTrial, playTrial, UnfinishedTrialError } from '../../../src/experim
 import { finish, loadPlay } from '../../breaking-points/search.ts'
 
 const { declared, lab, scenario } = await loadPlay('circuit-breaker')
-const [early, late, never] = [{ at: 200 }, { at: 500 }, { at: 5000 }]
+const early = { at: 200 }
+const late = { at: 500 }
+const never = { at: 5000 }
 
 const play = (conditions: Partial<Trial>, steps = 1000) =>
   finish(playTrial(lab, { scenario, until: 1000, failureText: '', ...conditions }, { steps }))
