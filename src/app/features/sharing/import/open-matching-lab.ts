@@ -5,7 +5,7 @@ import { showNotice } from '../../../state/session/session.ts'
 
 /** Opens a lab with the rules of a system whose configuration was not read, and says where to enter its values. */
 export function openMatchingLab({ advice, lab, scenario, summary }: MatchingLab): void {
-  const explain = (): void => showNotice(summary, [advice])
+  const explain = (): void => showNotice(summary, [`${advice} They are under All settings.`])
   const before = location.href
   closeDialog()
   location.hash = encodeShortLink({ scenario, breakpoints: [] }, lab)
