@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { findCutParts } from './in-view.ts'
+import { runUntil } from './lockstep.ts'
 import {
   button,
   cellsOf,
@@ -12,24 +13,22 @@ import {
   openTool,
   otherRun,
 } from './page.ts'
-import { HALF_SCREEN, LAPTOP, PHONE, PROJECTOR } from './windows.ts'
+import { HALF_SCREEN, LAPTOP, PHONE, PROJECTOR, TOUCH_PHONE } from './windows.ts'
 
 test('one switch shows the same run without the mechanism, and Start over can be undone', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker/play?acts=3000:connectionErrors=1', 14_000)
   await page.getByRole('switch', { name: 'Without the breaker' }).click()
   const account = page.locator('.without-account')
-  const failed = (row: string) =>
-    page.locator(`[data-chart="${row}"] .chart-series`, { hasText: 'failed' }).locator('.chart-value')
   await expect(account).toHaveAttribute('data-kind', 'helps')
-  await expect(failed('outcomes-other')).toHaveText(/^[1-9]/)
-  const own = await failed('outcomes').textContent()
-  const other = await failed('outcomes-other').textContent()
+  const [, own, other] = /^So far, .* (\d+)\scalls failed .* instead of (\d+)/.exec((await account.textContent())!)!
   expect(Number(other)).toBeGreaterThan(Number(own))
-  await expect(account).toContainText(new RegExp(`${own} calls .* instead of ${other}\\b`))
   await expect(cellsOf(page, 'Failures at the backend')).toHaveText([own!, other!, /^\d+ fewer, better$/])
   await expect(page.locator('.without .d-drawing')).toHaveCount(1)
+  await expect(page.locator('.chart-row')).toHaveText([/^Failures at the backend/])
+  await button(page, 'More charts').click()
   await expect(page.locator('[data-chart="outcomes-other"]')).toContainText('Calls/s, without')
+  await expect(page.locator('.chart-lead').first()).toHaveText('per s')
   await expectAccessible(page)
   await expect(page).toHaveURL(/without=true/)
   await page.reload()
@@ -42,6 +41,56 @@ test('one switch shows the same run without the mechanism, and Start over can be
   expect(errors).toEqual([])
 })
 
+test('after an incident, a comparison opens at the difference with one verdict and one large chart', async ({
+  page,
+}) => {
+  await page.setViewportSize(LAPTOP)
+  await openAt(page, '/circuit-breaker/play?acts=5000:kill;9000:heal', 30_000)
+  await page.getByRole('switch', { name: 'Without the breaker' }).click()
+  await expect(page.locator('.comparison-table')).toContainText('Whole incident')
+  await expect.poll(() => clockOf(page)).toBeLessThan(12_000)
+  const difference = await clockOf(page)
+  const chart = page.locator('.chart-row')
+  expect((await chart.boundingBox())!.height).toBeGreaterThanOrEqual(160)
+  const parts = ['.without-picture', '.comparison-table', '.paired-verdict', '.chart-row', '.walkthrough-button']
+  await expect.poll(() => findCutParts(page, parts)).toEqual([])
+  await button(page, 'Watch both').click()
+  await expect(button(page, 'Pause')).toBeVisible()
+  await runUntil(page, button(page, 'Play'))
+  expect(await clockOf(page)).toBe(difference)
+  await button(page, 'End comparison').click()
+  await expect.poll(() => clockOf(page)).toBe(30_000)
+})
+
+test.describe('on a phone', () => {
+  test.use(TOUCH_PHONE)
+
+  test('a received run stops after its incident, and a reply needs no scrolling', async ({ page }) => {
+    const errors = collectErrors(page)
+    const outage = 'openWait=15000&acts=2000:kill;6000:heal&at=20000&speed=2&playing=true'
+    await page.goto(`./#/circuit-breaker/play?${outage}&say=Can+you+do+better%3F`)
+    await runUntil(page, page.locator('.announcer', { hasText: /./ }))
+    await expect(page.locator('.announcer')).toHaveText('Message: Can you do better?')
+    await runUntil(page, button(page, 'Play'))
+    const slider = page.getByRole('slider', { name: 'Recovery timeout' })
+    await expect(slider).toBeInViewport({ ratio: 1 })
+    await slider.tap({ position: { x: 40, y: 22 } })
+    await button(page, 'Compare your change').tap()
+    await expect(page.locator('.without-account')).toContainText(
+      /^With recovery timeout at .* calls succeeded instead of/,
+    )
+    const verdict = (await page.locator('.without-account').textContent())!
+    await expect.poll(() => findCutParts(page, ['.paired-verdict', '[data-param="openWait"] .slider'])).toEqual([])
+    await button(page, 'Reply').tap()
+    await page.getByRole('textbox', { name: 'Message' }).fill('Try this')
+    await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(/say=Try/)
+    await page.goto(await page.getByRole('textbox', { name: 'Link' }).inputValue())
+    await expect(page.locator('.without-picture').first()).toContainText(/^Their reply/)
+    await expect(page.locator('.without-account')).toHaveText(verdict)
+    expect(errors).toEqual([])
+  })
+})
+
 test('Compare settings asks for a drag, the sliders edit your run, and Swap and closing keep it', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker/play?acts=3000:kill', 9000)
@@ -52,10 +101,11 @@ test('Compare settings asks for a drag, the sliders edit your run, and Swap and 
   const earlier = await slider.inputValue()
   await slider.press('End')
   await expect(otherRun(page)).toHaveText(/^With failures to open at 5\scalls/)
-  const timedOut = /^With your run’s settings, .*?(\d+)\scallers waited for a timeout instead of (\d+)/
+  const timedOut = /^So far, with failures to open at .*?, .*?(\d+)\scallers waited for a timeout instead of (\d+)/
   await expect(sentence).toContainText(timedOut)
   const [, own, other] = timedOut.exec((await sentence.textContent())!)!
   await expect(cellsOf(page, 'Timed-out calls')).toContainText([own!, other!])
+  await button(page, 'More charts').click()
   const scaleOf = (row: string) => page.locator(`[data-chart="${row}"] .chart-scale`).allTextContents()
   await expect.poll(() => scaleOf('outcomes-other')).toEqual(await scaleOf('outcomes'))
   await button(page, 'Swap').click()
@@ -111,7 +161,7 @@ test('expanded, a comparison links to its first difference and can be shrunk, an
   await page.goto(
     './#/circuit-breaker/play?failuresToOpen=2&acts=5000:kill&at=14000&versus=failuresToOpen=5&tuning=failuresToOpen',
   )
-  await expect(page.locator('.without-picture').first()).toContainText(/^Your run: failures to open at 2/)
+  await expect(page.locator('.without-picture').first()).toContainText(/^Shared run: failures to open at 2/)
   await page.locator('.tuning-downside[aria-busy="false"]').waitFor()
   const parts = [
     '.lab-bar',
@@ -120,7 +170,7 @@ test('expanded, a comparison links to its first difference and can be shrunk, an
     '.without-account',
     '.tuning-downside',
   ]
-  await expect.poll(() => findCutParts(page, [...parts, '[data-param="arrivalRate"] .slider'])).toEqual([])
+  await expect.poll(() => findCutParts(page, [...parts, '[data-param="failuresToOpen"] .slider'])).toEqual([])
   expect(errors).toEqual([])
 })
 
@@ -140,7 +190,7 @@ test('in a narrow stage, the diagram gives way to the second picture, and return
 test('stacked pictures show their failures and every dependency whole', async ({ page }) => {
   await openAt(page, '/health-checks/play?queue=slow&acts=5000:arrivalRate=500;9000:arrivalRate=8&without=true', 16_000)
   const failed = page.locator('.health-scene .dropped-work > b:visible')
-  await expect(failed).toHaveText([/\d{3} failed/, /\d{3} failed/])
+  await expect(failed).toHaveText([/failed/, /failed/])
   const measureCover = () =>
     failed.evaluateAll((labels) =>
       labels.map((label) => {

@@ -94,6 +94,7 @@ async function recordComparison(page: Page): Promise<void> {
   await open(page, OUTAGE)
   await page.getByRole('switch', { name: 'Without the breaker' }).click()
   await page.locator('.without-account[data-kind="helps"]').waitFor()
+  await page.locator('.without-picture').getByText('no response').nth(1).waitFor()
   await saveWindow(page, 'comparison')
 }
 
@@ -126,9 +127,8 @@ async function recordTune(page: Page): Promise<void> {
   await open(page, OUTAGE)
   await dragSlider(page, 'openWait', 0)
   await page.getByRole('switch', { name: 'Compare settings' }).click()
-  await page.locator('.trade-off[aria-busy="false"]').waitFor()
+  await button(page, 'Show the trade-off').waitFor()
   await page.locator('.without-picture[aria-busy="true"]').first().waitFor({ state: 'detached' })
-  await button(page, 'Show me').waitFor()
   await saveWindow(page, 'tune')
 }
 

@@ -3,7 +3,7 @@ import { expect, type Locator } from '@playwright/test'
 import { decodeFrames } from 'modern-gif'
 import { testOnFirstVisit as test } from './fixtures.ts'
 import { runFor, runUntil } from './lockstep.ts'
-import { button, collectErrors, dragSlider, eventOf, runPast, selectSpeed, shownDigest } from './page.ts'
+import { button, cellsOf, collectErrors, dragSlider, eventOf, runPast, selectSpeed, shownDigest } from './page.ts'
 
 /** The two counts that a pattern captures in a sentence. */
 async function readCounts(sentence: Locator, pattern: RegExp): Promise<readonly [number, number]> {
@@ -58,8 +58,7 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   expect(waitedWithout).toBeGreaterThan(2 * waited)
   await expect(page.getByRole('table', { name: 'Both runs' })).toContainText('Timed-out calls')
   await expect(page.locator('[data-chart="gain"]')).toContainText('Timed-out calls')
-  await expect(page.locator('[data-chart="outcomes-other"]')).toContainText('without')
-  await expect(chart).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-chart="gain"]')).toBeInViewport({ ratio: 1 })
 
   await expect(page.locator('.play-hint')).toContainText('2 of 2: Press Restore backend')
   await page.locator('.overview-diagram .d-label', { hasText: 'succeed' }).click()
@@ -83,7 +82,7 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   expect(await eventOf(page)).toBe(closedAt)
 
   await page.getByRole('tab', { name: 'Charts' }).click()
-  const readRejected = async () => Number(/rejected\D+(\d+)/.exec((await chart.textContent())!)![1])
+  const readRejected = async () => Number(await cellsOf(page, 'Rejected calls').first().textContent())
   const rejected = await readRejected()
   const start = (await page.getByRole('slider', { name: 'Start of Backend down' }).boundingBox())!
   const end = page.getByRole('slider', { name: 'End of Backend down' })
@@ -96,23 +95,18 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   await dragSlider(page, 'openWait', 0)
   await page.getByRole('switch', { name: 'Compare settings' }).click()
   const verdict = page.locator('.tuning-downside')
-  await expect(page.getByRole('figure', { name: 'Other incidents: trade-off of Recovery timeout' })).toHaveAttribute(
-    'aria-busy',
-    'false',
+  await expect(verdict).toContainText(/Downside .*: timed-out calls rose/, { timeout: 120_000 })
+  for (const part of [comparison, verdict, page.locator('.comparison-table')])
+    await expect(part).toBeInViewport({ ratio: 1 })
+  await expect(comparison).toContainText(/^With recovery timeout at .* instead of/)
+  await button(page, 'Show the trade-off').click()
+  await expect(cellsOf(page, 'Timed-out calls').last()).toHaveText(/more, worse$/)
+  await expect(page.locator('.trade-off[aria-busy="false"]')).toContainText(
+    /Too low: Timed-out.*Too high: (Drop in successful|Rejected) calls/,
     { timeout: 120_000 },
   )
-  for (const part of [comparison, verdict, page.locator('.comparison-table'), page.locator('.trade-off > figcaption')])
-    await expect(part).toBeInViewport({ ratio: 1 })
-  await expect(comparison).toContainText(/^With your run’s settings, .*calls (succeeded|were rejected) instead of/)
-  const [timedOut, timedOutBefore] = await readCounts(
-    verdict,
-    /Downside:.* (\d+)\scallers waited for a timeout instead of (\d+)/,
-  )
-  expect(timedOut).toBeGreaterThan(timedOutBefore)
-  await expect(page.locator('.trade-off')).toContainText(
-    /Too low: Timed-out.*Too high: (Drop in successful|Rejected) calls/,
-  )
-  const sentence = await verdict.textContent()
+  await expect(page.locator('.trade-off > figcaption')).toBeInViewport({ ratio: 1 })
+  const sentence = await comparison.textContent()
 
   expect(await scrolled.jsonValue()).toEqual([])
 
@@ -127,7 +121,7 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   const recipient = await browser.newPage()
   await recipient.goto(link)
   await expect.poll(() => eventOf(recipient)).toBe(event)
-  await expect(recipient.locator('.tuning-downside')).toHaveText(sentence!)
+  await expect(recipient.locator('.without-account')).toHaveText(sentence!)
   expect(await shownDigest(recipient)).toBe(digest)
   await recipient.close()
   expect(errors).toEqual([])

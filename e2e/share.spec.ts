@@ -110,7 +110,7 @@ test('a link’s message shows as text, and a reply takes a setting, a compariso
   await expect(button(page, 'Compare your change')).toBeVisible()
   await button(page, 'Share').click()
   await button(page, 'Compare it from the start').click()
-  await button(page, 'Share your reply').click()
+  await button(page, 'Reply').click()
   const message = page.getByRole('textbox', { name: 'Message' })
   await expect(message).toBeFocused()
   await expect(message).toHaveValue('')

@@ -133,6 +133,7 @@ test.describe('on a phone', () => {
     await expectWhole('.tuning-downside', '[data-param="openWait"] .slider')
     await showFigure(page, 'Charts')
     await expect(page.locator('#results .comparison-table')).toBeInViewport()
+    await button(page, 'Show the trade-off').tap()
     await expect(page.locator('.trade-off')).toBeVisible()
 
     // A clip is taken from the stage, so Share uncovers it.

@@ -82,7 +82,8 @@ test('the selected system is simulated, and the lab shows the same result', asyn
   await button(page, 'gRPC').click()
   await expect(page.getByRole('region', { name: 'Changed lines for gRPC' })).toContainText('retryThrottling')
   await expect(succeeded.last()).not.toHaveText(withEnvoy)
-  const counts = await succeeded.allTextContents()
   await page.getByRole('link', { name: 'Open in the lab' }).click()
-  await expect(cellsOf(page, 'Requests served')).toContainText(counts)
+  // The lab's table counts from the outage until both runs have recovered, and the first run never does.
+  await expect(cellsOf(page, 'Requests served').last()).toHaveText(/^[\d,]+ fewer, worse$/)
+  await expect(page.locator('.comparison-table')).toContainText('had not recovered')
 })

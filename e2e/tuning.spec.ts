@@ -3,7 +3,7 @@ import { test } from './fixtures.ts'
 import { button, cellsOf, clockOf, collectErrors, expectAccessible, openAt, showFigure } from './page.ts'
 import { PHONE } from './windows.ts'
 
-test('on a phone, the trade-off is in Charts, follows the keyboard, and returns when closing is undone', async ({
+test('on a phone, the downside opens the trade-off in Charts, which follows the keyboard, and returns when closing is undone', async ({
   page,
 }) => {
   const errors = collectErrors(page)
@@ -12,6 +12,12 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
   await page.getByRole('switch', { name: 'Compare settings' }).click()
   const setting = page.locator('[data-param="openWait"]')
   const band = page.locator('.tuning-downside')
+  await expect(band).toContainText(/^▲ Downside \D*: timed-out calls rose\./)
+  await expect.poll(() => clockOf(page)).toBeLessThan(25_000)
+  const difference = await clockOf(page)
+  await button(page, 'Show the trade-off').click()
+  await button(page, 'Shown').waitFor()
+  await page.keyboard.press('ControlOrMeta+z')
   await showFigure(page, 'Charts')
   const curve = page.getByRole('figure', { name: 'Other incidents: trade-off of Recovery timeout' })
   await expect(curve).toHaveAttribute('aria-busy', 'false')
@@ -29,25 +35,23 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
     }),
   }))
   await setting.getByRole('slider').press('Home')
-  expect(await next.evaluate(({ seen }) => seen)).toEqual([height, 'Other incidents. Simulating whole incidents…'])
-  await expect(band).toContainText(/Downside: .*waited for a timeout/)
-  expect(await clockOf(page)).toBe(25_000)
+  expect(await next.evaluate(({ seen }) => seen)).toEqual([height, 'Looking for a downside…'])
+  await expect(band).toContainText(/Downside .*timed-out calls rose/)
+  expect(await clockOf(page)).toBe(difference)
 
   await setting.getByRole('slider').press('End')
   await expect(page.locator('.without-picture > figcaption')).toHaveText([/^Your run: .* 10\smin$/, /^With .* 5\ss$/])
-  await expect(band).toContainText(/calls succeeded instead of/)
-  await button(page, 'Show me').press('Enter')
+  await expect(band).toContainText('successful calls fell')
+  await button(page, 'Show the trade-off').press('Enter')
   await expect(button(page, 'Shown')).toBeFocused()
-  expect(await clockOf(page)).toBeGreaterThan(600_000)
-  const quoted = /([\d,]+)\scalls succeeded instead of ([\d,]+)/.exec((await band.textContent())!)!
-  await expect(cellsOf(page, 'Successful calls')).toContainText(quoted.slice(1))
+  await expect(cellsOf(page, 'Successful calls').last()).toHaveText(/^[\d,]{5} fewer, worse$/)
   await page.keyboard.press('ControlOrMeta+z')
-  await expect.poll(() => clockOf(page)).toBe(25_000)
+  await expect.poll(() => clockOf(page)).toBe(difference)
 
   await button(page, 'End comparison').press('Enter')
   await expect(band).toBeHidden()
   await page.keyboard.press('ControlOrMeta+z')
-  await expect(curve).toBeVisible()
+  await expect(band).toBeVisible()
   const replay = page.getByRole('switch', { name: 'Compare settings' })
   await replay.press('Space')
   await expect(band).toBeHidden()
@@ -62,9 +66,9 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
   await expect(page.getByTestId('guard')).toContainText(/held 9,9\d\d\stokens/)
   expect(await band.evaluate((box) => box.clientHeight)).toBe(height)
   await showFigure(page, 'Overview')
-  await expect(page.locator('.without-pictures')).toContainText(/\d\sallowed/)
+  await expect(page.locator('.without-pictures')).not.toContainText(/\d\sallowed/)
 
-  // The table counts from a change of strategy, so the diagram has no totals of the whole run.
+  // The table has the totals of its period, so the diagram has none of the whole run.
   await page.goto(
     './#/traffic-shaper/play?scheduler=fifo&acts=500:mislabel;1000:scheduler=priority&at=2000&without=true',
   )

@@ -32,8 +32,8 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
   await expectAccessible(page)
   await page.keyboard.press('End')
   await expect(sentence).toContainText(/waited for a timeout instead of .* In return/)
-  await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([/Your run/, /Without the breaker/])
-  await expect(page.locator('[data-chart="gauge"]')).toContainText('Longest current wait')
+  await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([/Shared run/, /Without the breaker/])
+  await expect(page.locator('[data-chart="gain"]')).toContainText('Timed-out calls')
   await button(page, 'Share').click()
   const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
   await page.keyboard.press('Escape')
@@ -82,7 +82,7 @@ test('the last beat says when the second run lost the mechanism', async ({ page 
   await expect(sentenceOf(page)).not.toBeEmpty()
   await page.keyboard.press('End')
   await expect(page.locator('.without-picture[aria-busy="false"] > figcaption')).toHaveText([
-    'Your run',
+    'Shared run',
     'Without health checks from 03:20.0',
   ])
   // This incident shows the checks' harm, so the beat offers a run with their gain.

@@ -14,7 +14,13 @@ import {
 import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { type Figure, figuresOf, isHarm, type RunOutcome, type Without } from '../contract/without.ts'
-import { findGreatestDifference, type Period, type SampledPeriod, toFailuresKey } from './comparison-period.ts'
+import {
+  findGreatestDifference,
+  type Period,
+  type RunSample,
+  type SampledPeriod,
+  toFailuresKey,
+} from './comparison-period.ts'
 import { listEpisodes } from './episodes.ts'
 import { listRemovable, type ResolvedRun, withFigures } from './other-run.ts'
 import { paramsAt } from './run.ts'
@@ -96,6 +102,15 @@ function selectFigures(lab: AnyLab, { end }: Period): AnyLab {
     )
   const { gains, prices } = withoutOf(lab)
   return withFigures(lab, { gains: select(gains), prices: select(prices) })
+}
+
+/** Returns a run's last outcome, with the highest value of each peak. A percentile of recent work falls again. */
+function readLastOutcome(lab: AnyLab, samples: readonly RunSample[], last: RunOutcome): RunOutcome {
+  const peaks = Object.entries(figuresOf(withoutOf(lab))).flatMap(([key, { isMomentary, isPeak }]) => {
+    const values = isPeak && !isMomentary ? samples.map(({ outcome }) => Number(outcome.figures[key]) || 0) : []
+    return values.length > 0 && !Number.isNaN(last.figures[key]) ? [[key, Math.max(...values)]] : []
+  })
+  return { ...last, figures: { ...last.figures, ...Object.fromEntries(peaks) } }
 }
 
 /** What the steps of a verdict share. `outcomes` has the subject first. */
@@ -262,10 +277,13 @@ export function judgeComparison(
   const read = (side: Verdict['subject']): RunOutcome => {
     // An action at time 0 is part of the first sample.
     const start = period.from > 0 ? first[side].outcome.figures : undefined
-    const [all, judging] = [resolved.lab, lab].map((each) =>
-      toCompared(each, last[side].outcome, start, period.isSinceSwitch),
+    const outcome = readLastOutcome(
+      resolved.lab,
+      samples.map((each) => each[side]),
+      last[side].outcome,
     )
-    return { ...last[side].outcome, figures: { ...all?.figures, ...judging?.figures } }
+    const [all, judging] = [resolved.lab, lab].map((each) => toCompared(each, outcome, start, period.isSinceSwitch))
+    return { ...outcome, figures: { ...all?.figures, ...judging?.figures } }
   }
   const isOther = pair.isRemedy || (resolved.other.kind === 'restored' && last.own.outcome.isOff)
   const outcomes = isOther ? ([read('other'), read('own')] as const) : ([read('own'), read('other')] as const)

@@ -45,6 +45,7 @@ const timeCurve = (page: Page): Promise<number[]> =>
     for (const isReached of [() => document.querySelector('.tuning-downside')?.ariaBusy === 'false', isFinished]) {
       while (!isReached()) await new Promise(requestAnimationFrame)
       times.push(performance.now() - start)
+      if (!curve()) document.querySelector<HTMLElement>('.tuning-downside button')?.click()
     }
     return times
   })

@@ -219,3 +219,9 @@ test('an action after the period has made no difference yet', () => {
   const tell = (at: number): string => explain(CRASH, {}, { acts: [{ at, do: 'crash' }] }).kind
   expect([tell(5000), tell(5001)]).toEqual(['same', 'pending'])
 })
+
+test('a peak that has fallen again is compared at its highest', () => {
+  const [declared] = declare({ gains: { slow: figure('slow', { isPeak: true }) } }, {})
+  const judging = { resolved: { lab: declared }, start: { slow: [2, 9] } } as const
+  expect(explain(WITHOUT, { slow: [2, 2] }, judging).text).toBe('With it, 2 slow instead of 9.')
+})
