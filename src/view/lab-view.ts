@@ -18,6 +18,8 @@ export interface LabViewProps {
   readonly compact?: boolean | undefined
   /** False while playback is paused. */
   readonly playing?: boolean
+  /** While the run is paused at a step or a beat: the part that its sentence is about, and a step's actor. */
+  readonly moment?: { readonly part?: string | undefined; readonly actor?: string | undefined } | undefined
   /** The node shown in the state strip above the charts, in labs that have one state machine per node. */
   readonly followed?: number | undefined
   readonly onFollow?: (node: number | undefined) => void

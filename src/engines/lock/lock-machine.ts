@@ -39,7 +39,7 @@ const staleToken = {
 export const lockMachine = defineMachine({
   title: 'Life cycle of a lock',
   rows: {
-    wide: ['. released', 'available acquired extended', '. expired'],
+    wide: ['. released', 'available acquired extended', 'expired'],
     tall: ['. . . available', '. . . acquired', 'released . . . . . . . . . expired', '. . . extended'],
     narrow: ['. . . available', '. . . acquired', 'released . . . . . expired', '. . . extended'],
     folded: ['released available expired', '. acquired', '. extended'],
@@ -173,6 +173,18 @@ export const lockMachine = defineMachine({
       reason: 'Client {client} held it for {held}, and did not renew it before the deadline.',
       message: 'Lock {lock} of client {client} expired after being held for {held}',
       tone: 'failed',
+    },
+    // The storage takes this one, and the lock may have a new holder by then.
+    writesLate: {
+      from: 'expired',
+      to: 'expired',
+      label: 'late write:<br/>rejected',
+      description: 'The former holder writes with its expired token. Only a storage that checks tokens rejects that.',
+      numbers: ['client', 'lock', 'token', 'highest'],
+      rule: 'token {token} has expired; the highest is {highest}',
+      reason: 'Token {token} has expired, and the storage has seen {highest}, so it rejects the write.',
+      tone: 'refused',
+      quiet: true,
     },
     revives: {
       from: 'expired',

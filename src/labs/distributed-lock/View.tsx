@@ -17,7 +17,7 @@ const { label, options } = holdingParams.fencing
 const fencingOptions = Object.fromEntries(Object.entries(options).map(([key, option]) => [key, option.label]))
 
 /** Draws the clients between the lock service and the storage. */
-export default function View({ compact, data, params, playing, speed }: LabViewProps) {
+export default function View({ compact, data, moment, params, playing, speed }: LabViewProps) {
   const system = data as LockSystem
   const { clientCount, clients, late, lockCount, staleWrite } = system
   const note = late
@@ -46,7 +46,7 @@ export default function View({ compact, data, params, playing, speed }: LabViewP
             </div>
             <LockService {...parts} />
             <Storage {...parts} />
-            {pace <= MAX_ANIMATED_SPEED && <Traffic {...parts} speed={pace} isPaused={!playing} />}
+            {pace <= MAX_ANIMATED_SPEED && <Traffic {...parts} moment={moment} speed={pace} isPaused={!playing} />}
             {(!parts.layout.hasLabels || lockCount > 1) && (
               <Place box={[0, 0, size.width]} className="lock-count">
                 {clients.length < clientCount && `${clients.length} of `}

@@ -19,7 +19,7 @@ const MAX_MARKERS = 24
 const gauges = ['background', 'patternCalls'].map((name) => <Gauge key={name} param={name} />)
 
 /** Shows who sends calls, whose calls the charted limiter rejects, and the load that reaches the backend. */
-export default function View({ compact = false, compared, data, speed }: LabViewProps) {
+export default function View({ compact = false, compared, data, moment, speed }: LabViewProps) {
   const system = data as LimiterSystemData
   const beside = compared as LimiterSystemData | undefined
   // Counts over different windows cannot share a scale.
@@ -51,6 +51,7 @@ export default function View({ compact = false, compared, data, speed }: LabView
                   y={layout.roads[row]!}
                   place={place}
                   hasGate={hasLimiter}
+                  stepped={moment?.actor}
                 />
               </div>
             ))}

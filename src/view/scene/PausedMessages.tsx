@@ -18,7 +18,8 @@ const WIDE: Point = [56, 28]
 /** A delivered message stays beyond this part of its way, or it would seem to be in flight. */
 const NEAR_RECEIVER = 0.6
 /** What a message's button must not cover. */
-const OBSTACLES = '.scene-node, .scene-label, .scene-badge, button:not(.scene-message, .scene-card *), .press > span'
+const OBSTACLES =
+  '.scene-node, .scene-label, .scene-badge, [data-obstacle], button:not(.scene-message, .scene-card *), .press > span'
 /** A legend stands beside the scene, but a button at the scene's edge can reach it. */
 const LEGEND_SELECTOR = '.scene-legend > *'
 
@@ -35,6 +36,8 @@ interface ReadableMessage extends Message {
   readonly arrivesAt: Millis
   /** Its chip shows a number. */
   readonly isWide?: boolean | undefined
+  /** Its receiver did not accept it, so it gets no tick. */
+  readonly isRejected?: boolean | undefined
   /** Undefined for a marker that stands for no message on the network. */
   readonly read?: (() => MessageReading) | undefined
 }
@@ -132,6 +135,7 @@ export default function PausedMessages(props: PressableMessagesProps) {
             aria-label={`${reading.name}, ${STATUSES[reading.status]}`}
             aria-expanded={message === open}
             data-status={reading.status}
+            data-rejected={message.isRejected || undefined}
             data-hint={message === open ? undefined : 'Read, drop or delay this message'}
             tabIndex={message === tabStop?.message ? 0 : -1}
             style={{ left, top }}

@@ -16,7 +16,9 @@ import { describeLock, Storage } from '../../../src/labs/distributed-lock/view/S
 import TimelineTab from '../../../src/labs/distributed-lock/view/TimelineTab.tsx'
 import { listMessages } from '../../../src/labs/distributed-lock/view/Traffic.tsx'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
+import { readLink } from '../../../src/scenario/sharing/codec.ts'
 import type { LabViewProps } from '../../../src/view/lab-view.ts'
+import { Session } from '../../../src/worker/session.ts'
 import { designed, play } from '../../design/running.ts'
 import { type LockRun, preset, runLab } from './run.ts'
 
@@ -94,6 +96,38 @@ test('a paused picture without buttons keeps only the rejected write at the gate
   expect(delivered).toMatchObject([{ isWide: true, content: { props: { tone: 'failed' } } }])
   const rejection = messages.find(({ tone }) => tone === 'refused')!
   expect(rejection.from[0]).toBeLessThan(layout.gate[0] - 20)
+})
+
+test('a rejected write has no tick, and at its step it is the one message that is stressed', () => {
+  const settings = presetScenario(lab, PLAY).params
+  const pause = [{ at: 3000, do: 'pause' }]
+  const rejectedAt = readLockSystem(runLab(settings, pause, 6600).world, settings as LockParams, 6600).staleWrite!.at
+  const { now, params, world } = runLab(settings, pause, rejectedAt)
+  const system = readLockSystem(world, params, now)
+  const props = {
+    system,
+    layout: arrangeLock({ width: 700, height: 300, isNarrow: false }, system),
+    speed: 1,
+    isPaused: true,
+  }
+  expect(listMessages(props, true).find(({ arrivesAt }) => arrivesAt === now)).toMatchObject({ isRejected: true })
+  const messages = listMessages({ ...props, moment: { part: 'life.writesLate' } }, true)
+  const stressed = messages.filter(({ content }) => renderToStaticMarkup(content).includes('data-stressed="true"'))
+  expect(stressed).toMatchObject([{ tone: 'refused', sentAt: now }])
+  expect(messages.filter(({ arrivesAt }) => arrivesAt <= now)).toEqual([])
+})
+
+test.each([
+  ['published', /Token 108 has expired.* rejects the write/],
+  ['none', /accepts its late write/],
+])('with fencing %s, stepping stops at the late write', (fencing, reason) => {
+  const { scenario, position } = readLink(`#/distributed-lock/play?fencing=${fencing}&acts=11880:pause&at=15100`, [
+    lab,
+  ]).shared
+  const session = new Session([lab], () => 0)
+  session.handle({ id: 1, kind: 'open', scenario, position, budget: Infinity })
+  const steps = [1, 2, 3].map(() => session.handle({ id: 1, kind: 'transition', budget: Infinity }).step)
+  expect(steps.find((step) => step?.part === 'life.writesLate')?.reason).toMatch(reason)
 })
 
 const watch = (...[set, acts]: Parameters<typeof runLab>) =>

@@ -146,9 +146,10 @@ const electionOmits = ({ releaseOnCancel }: LockParams, taken: (part: string) =>
   ...(taken('crashes') ? [] : ['crashes']),
 ]
 
-/** Adds the configured TTL to the label of the expiry transition. */
-const machineLabels = ({ ttl }: LockParams): Readonly<Record<string, string>> => ({
+/** Adds the configured TTL to the label of the expiry transition, and the outcome to that of a late write. */
+const machineLabels = ({ fencing, ttl }: LockParams): Readonly<Record<string, string>> => ({
   expires: `after TTL<br/>of ${formatDuration(ttl)}`,
+  writesLate: `late write:<br/>${fencing === 'none' ? 'accepted' : 'rejected'}`,
 })
 
 type LockMove = Move<typeof params, LockWorld>
@@ -163,7 +164,11 @@ const describeClient =
   })
 
 /** The diagram highlights only the first lock, but every lock records its transitions. */
-function describeLock({ values: { lock = 1 }, before, params: values }: LockMove): MoveDetails {
+function describeLock({ key, values: { client, lock = 1 }, before, params: values }: LockMove): MoveDetails {
+  if (key === 'writesLate') {
+    const reason = values.fencing === 'none' ? 'Fencing is off, so the storage accepts its late write.' : undefined
+    return { actor: `Client ${client}’s lock`, object: 'storage', from: 'expired', reason }
+  }
   const [node] = before.nodes
   const state =
     values.service === 'election'
@@ -198,6 +203,7 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
       heartbeat: ['checks', 'checksAgain', 'extends', 'prolongs'],
       leaseDuration: ['expires'],
       sweepEvery: ['reclaims'],
+      fencing: ['writesLate'],
     },
     tab: 'Token state machine',
     highlight: (world, values, now) => ({

@@ -2,6 +2,7 @@ import { incrementDesignCounter } from '../../../design/driver.ts'
 import { countViolations, recordWrite } from '../../../engines/lock/safety.ts'
 import { isFenced, registerToken, type StorageRecord, tryWrite } from '../../../engines/lock/storage.ts'
 import { clientDriver, isDesignedClient } from '../design/client-driver.ts'
+import { isDesignedLock } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { createFollowUpMessage, type Message } from './message.ts'
 import { ACCEPTED, PUBLISH, PUBLISHED, REGISTER_TOKEN, REJECTED, TOKEN_REGISTERED } from './message-kinds.ts'
@@ -10,7 +11,7 @@ import { ACCEPTED_FENCED, ACCEPTED_UNFENCED, logWrite, STALE, STORED } from './s
 import { trackWrite } from './tracking.ts'
 import { actorOf, type LockContext, type LockWorld } from './world.ts'
 
-const { storage } = partRegistry.parts
+const { life, storage } = partRegistry.parts
 
 export function receiveAtStorage(world: LockWorld, event: Message, ctx: LockContext): void {
   if (event.kind === PUBLISH || event.kind === REGISTER_TOKEN) handleRegistration(world, event, ctx)
@@ -58,11 +59,18 @@ function handleWrite(world: LockWorld, event: Message, ctx: LockContext): void {
     if (!harmless) clientDriver.blame(world, ctx, 'overwrites')
   }
   recordFlow(world, event, ctx, accepted, highest)
+  // The arrow's label gives one outcome, which depends on the fencing setting.
+  if ((isFenced(params.fencing) ? !accepted : !harmless) && hasExpiredToken(world, event))
+    ctx.recordPart(life.writesLate, client, 1, token, highest)
   if (world.tracked.id === client && actorOf(world, client).lock.owner === owner)
     trackWrite(world, !accepted ? 'rejects' : harmless ? 'harmless' : 'conflicts', ctx)
   if (accepted && !harmless) recordConflict(world, event, ctx)
   sendFromStorage(world, ctx, createFollowUpMessage(event, accepted ? ACCEPTED : REJECTED))
 }
+
+/** Whether a write carries a token whose expiry the lock's diagram has shown. */
+const hasExpiredToken = (world: LockWorld, { client, resource, token }: Message): boolean =>
+  resource === 0 && token === actorOf(world, client).obstacles.expiredToken && !isDesignedLock(world)
 
 /** Records the write's path through the storage flowchart. */
 function recordFlow(

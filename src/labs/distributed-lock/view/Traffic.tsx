@@ -1,7 +1,9 @@
 import { Heart, Lock, LockOpen, type LucideIcon, Pencil, Shield, X } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { readMessage } from '../../../kits/interception.ts'
 import { DROPPED, isLost, type TracedMessage } from '../../../kits/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
+import type { LabViewProps } from '../../../view/lab-view.ts'
 import { between } from '../../../view/scene/geometry.ts'
 import { thinMessages } from '../../../view/scene/Messages.tsx'
 import { Chip } from '../../../view/scene/Node.tsx'
@@ -10,6 +12,7 @@ import type { Point } from '../../../view/system/LaneMarkers.tsx'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { createMessageReader } from '../model/interception.ts'
 import * as kinds from '../model/message-kinds.ts'
+import type { LockSystem } from './data/system.ts'
 import type { LockPartProps } from './layout.ts'
 
 interface Look {
@@ -41,7 +44,39 @@ const looks: Readonly<Record<number, Look>> = {
 /** Half the width in pixels of a write that carries a token. */
 const WRITE_REACH = 25
 
-type TrafficProps = LockPartProps & { readonly speed: number; readonly isPaused: boolean }
+type TrafficProps = LockPartProps & Pick<LabViewProps, 'moment' | 'speed'> & { readonly isPaused: boolean }
+
+type LockMessage = LockSystem['messages'][number]
+
+const WRITE_PARTS = /^(storage\..*|life\.writesLate)$/
+
+const findRejection = (messages: readonly LockMessage[], write: LockMessage): LockMessage | undefined =>
+  messages.find(({ kind, sentAt, to }) => kind === kinds.REJECTED && sentAt === write.arrivesAt && to === write.from)
+
+/** Finds the message whose arrival a step or a beat is about. A write that was rejected is shown by its rejection. */
+function findStressed({ moment, system: { messages, now } }: TrafficProps): LockMessage | undefined {
+  const arrived = messages.filter(({ arrivesAt, fate }) => arrivesAt === now && !isLost(fate))
+  const isAboutWrite = WRITE_PARTS.test(moment?.part ?? '')
+  const message = arrived.find(({ kind }) => (kind === kinds.WRITE) === isAboutWrite) ?? arrived[0]
+  return message && (findRejection(messages, message) ?? message)
+}
+
+/** Chooses the messages to draw. At a step or a beat, the only delivered one is that which it is about. */
+function selectMessages(props: TrafficProps, hasButtons: boolean, stressed: LockMessage | undefined) {
+  const { isPaused, moment, speed, system } = props
+  const isHeld = ({ arrivesAt }: TracedMessage): boolean => isPaused && arrivesAt > system.now
+  if (moment) return system.messages.filter((message) => message === stressed || isHeld(message))
+  const needed = system.messages.filter((message) => message.isStale || isHeld(message))
+  // Delivered messages pile up at their receivers, so a paused picture keeps them only as buttons, which make room.
+  const others = thinMessages(system.messages, speed).filter(({ fate }) => !isPaused || hasButtons || isLost(fate))
+  return [...new Set([...needed, ...others])]
+}
+
+const stress = (chip: ReactNode, isStressed: boolean): ReactNode => (
+  <span className="lock-message" data-stressed={isStressed}>
+    {chip ?? <Chip tone="plain">•</Chip>}
+  </span>
+)
 
 /** The messages between the clients that are shown, the lock service and the storage. */
 export function Traffic(props: TrafficProps) {
@@ -50,7 +85,8 @@ export function Traffic(props: TrafficProps) {
 }
 
 /** `hasButtons` says whether a paused picture draws its messages as buttons. */
-export function listMessages({ isPaused, layout, speed, system }: TrafficProps, hasButtons: boolean) {
+export function listMessages(props: TrafficProps, hasButtons: boolean) {
+  const { isPaused, layout, moment, system } = props
   const storage = system.clientCount + layout.servers.length
   const locate = (node: number, peer: number): Point | undefined => {
     if (node >= system.clientCount) {
@@ -61,13 +97,10 @@ export function listMessages({ isPaused, layout, speed, system }: TrafficProps, 
     return at && peer === storage ? [at[0] + layout.labelWidth, at[1]] : at
   }
   const reader = createMessageReader(system.clientCount, layout.servers.length, system.service)
-  const isHeld = ({ arrivesAt }: TracedMessage): boolean => isPaused && arrivesAt > system.now
-  const needed = system.messages.filter((message) => message.isStale || isHeld(message))
-  // Delivered messages pile up at their receivers, so a paused picture keeps them only as buttons, which make room.
-  const others = thinMessages(system.messages, speed).filter(({ fate }) => !isPaused || hasButtons || isLost(fate))
-  return [...new Set([...needed, ...others])].flatMap((message) => {
+  const stressed = moment && findStressed(props)
+  return selectMessages(props, hasButtons, stressed).flatMap((message) => {
     const { about, arrivesAt, fate, isStale, kind, number, sentAt, ...ends } = message
-    const look = looks[kind] ?? (isHeld(message) ? {} : undefined)
+    const look = looks[kind] ?? (isPaused && arrivesAt > system.now ? {} : undefined)
     const start = locate(ends.from, ends.to)
     const end = locate(ends.to, ends.from)
     if (!start || !end || !look) return []
@@ -91,6 +124,8 @@ export function listMessages({ isPaused, layout, speed, system }: TrafficProps, 
     )
     const loss = { isLost: isLost(fate), isDropped: fate === DROPPED }
     const read = () => readMessage(reader, system.messages, message, system.now)
-    return [{ ...loss, key: number, from, to, sentAt, arrivesAt, hop, tone, content, isWide: showsToken, read }]
+    const isRejected = findRejection(system.messages, message) !== undefined || (isStale && kind !== kinds.WRITE)
+    const marker = { key: number, hop, tone, content: moment ? stress(content, message === stressed) : content }
+    return [{ ...loss, ...marker, from, to, sentAt, arrivesAt, isRejected, isWide: showsToken, read }]
   })
 }

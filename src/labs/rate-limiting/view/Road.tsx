@@ -1,8 +1,9 @@
 import { formatCount, formatNumber } from '../../../base/units.ts'
+import { Chip } from '../../../view/scene/Node.tsx'
 import { across, Route, turnBack } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { People } from '../../../view/scene/shapes.tsx'
-import type { Flow, PlaceMarkers } from '../../../view/scene/traffic.ts'
+import type { Flow, Leg, PlaceMarkers } from '../../../view/scene/traffic.ts'
 import { Total, useShowsTotals } from '../../../view/Total.tsx'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Press } from '../../../view/touch/Press.tsx'
@@ -53,10 +54,12 @@ interface RoadProps extends ClientsProps {
   readonly system: LimiterSystemData
   readonly place: PlaceMarkers
   readonly hasGate: boolean
+  /** While the run is paused at a step: the call that it names, such as "Request 32". */
+  readonly stepped?: string | undefined
 }
 
 /** One sender's calls, which pass the gate or turn back at it. */
-export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
+export function Road({ hasGate, layout, place, sender, stepped, system, y }: RoadProps) {
   const {
     backend: [end],
     drop,
@@ -69,26 +72,35 @@ export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
   const rejected: Flow = { rate: sender.rejectedRate, events: sender.rejectedCalls }
   // A queue releases calls at its own pace, not when it accepts them.
   const released = content === 'queued' && rows[0]!.level > 0 ? { rate: drainRate } : allowed
-  const leaving = place(FROM_GATE, { ...released, tone: hasGate ? 'fine' : undefined })
+  // Playback draws a call's approach after its decision. At a step, every decided call has left the gate.
+  const onward: Leg = stepped ? [0, FROM_GATE[1]] : FROM_GATE
+  const decision = stepped && sender.justDecided
+  const leaving = place(onward, { ...released, tone: hasGate ? 'fine' : undefined })
   const isPassing = leaving.some(({ at, duration }) => duration && at > -0.08 && at < 0.07)
   const isAlone = roads.length === 1
-  const isLimited = rejected.rate > 0 || (isAlone && rows[0]!.wait > 0)
+  const isLimited = decision ? decision === 'rejected' : rejected.rate > 0 || (isAlone && rows[0]!.wait > 0)
+  const isOpen = !isLimited || (isPassing && !decision)
   return (
     <>
       {hasGate && (
         <Route
           look="return"
           points={turnBack([gate, y], [start, y + drop])}
-          markers={place(FROM_GATE, { ...rejected, tone: 'refused' })}
+          markers={place(onward, { ...rejected, tone: 'refused' })}
         />
       )}
-      <Route points={across(start, gate, y)} markers={place(TO_GATE, allowed, rejected)} />
+      <Route points={across(start, gate, y)} markers={stepped ? [] : place(TO_GATE, allowed, rejected)} />
+      {decision && (
+        <Place box={[start, y - 10, gate + 6 - start, 20]} className="limiter-stepped">
+          <Chip tone={isLimited ? 'refused' : 'fine'}>{stepped}</Chip>
+        </Place>
+      )}
       <Route points={across(gate, end, y)} markers={leaving} hasTokens={hasGate && content === 'tokens'} />
       {hasGate && (
         <>
           <Place box={[gate + 12, y - 18, 6, 36]} className="limiter-gate" tone={isLimited ? 'refused' : 'fine'}>
-            <i data-open={!isLimited || isPassing} />
-            <i data-open={!isLimited || isPassing} />
+            <i data-open={isOpen} />
+            <i data-open={isOpen} />
           </Place>
           <Place box={[gate + 20, y + 14, end - gate - 20]} tone="fine">
             <b>

@@ -23,6 +23,8 @@ export interface Sender {
   /** The latest decisions, newest first. */
   readonly allowedCalls: readonly ActivityEntry[]
   readonly rejectedCalls: readonly ActivityEntry[]
+  /** Set if the latest of all decisions was made at this very instant, about one of these calls. */
+  readonly justDecided: 'allowed' | 'rejected' | undefined
   /** Mean calls per second of one user. */
   readonly meanRate: number
   /** Whether that mean is below the sustained rate that the limiter is meant to allow. */
@@ -65,6 +67,8 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
   const recent = decisions.slice(0, MAX_CALLS)
   const rateOf = (kind: number): number =>
     designStats ? decisions.filter(([code, , at]) => code === kind && now - at < 1000).length : rates[kind]!
+  const isLatest = (isFirst: boolean, isAllowed: boolean): boolean =>
+    recent[0]?.[2] === now && recent[0][0] === decisionCode(isFirst, isAllowed)
   const sender = (isFirst: boolean, allowed: number, rejected: number, since: Millis): Sender => {
     const seconds = Math.max(1, (now - since) / 1000)
     const meanRate = (allowed + rejected) / seconds / (isFirst ? 1 : params.users - 1)
@@ -78,6 +82,7 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
       rejectedRate,
       allowedCalls: recent.filter(([code]) => code === decisionCode(isFirst, true)),
       rejectedCalls: recent.filter(([code]) => code === decisionCode(isFirst, false)),
+      justDecided: isLatest(isFirst, true) ? 'allowed' : isLatest(isFirst, false) ? 'rejected' : undefined,
       meanRate,
       isUnderLimit: meanRate < sustainedRate(params),
     }

@@ -18,7 +18,12 @@ import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../
 import { useDrag } from '../../../state/session/dragged.ts'
 import { useOtherRun } from '../../../state/session/other-run.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
-import { selectPlayingSpeed, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
+import {
+  selectPlayingSpeed,
+  selectWalkthrough,
+  useIsInWalkthrough,
+  useSession,
+} from '../../../state/session/session.ts'
 import { getViewEdits, setViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { SweepMapView } from './MapView.tsx'
@@ -69,6 +74,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const frame = useDisplayedRun((state) => state.frame)
   const speed = useDisplayedRun(selectPlayingSpeed)
   const playing = useDisplayedRun((state) => state.playing)
+  const moment = useDisplayedRun((state) => selectWalkthrough(state)?.subject ?? state.frame?.step)
   const followed = useSession((state) => state.followed)
   const run = useContext(DisplayedRunContext)
   const first = run === useSession
@@ -114,6 +120,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
           compact={compact}
           speed={speed}
           playing={playing}
+          moment={playing ? undefined : moment}
           followed={followed}
           onFollow={followNode}
           edits={edits}
