@@ -21,7 +21,7 @@ import './view/view.css'
 /** Shows rumors and membership messages spreading through the cluster. */
 export default function View({ compact = false, compared, data, params, playing, speed }: LabViewProps) {
   const frame = data as PropagationFrame
-  const { cutShare, flags } = frame
+  const { crashed, cutShare, flags } = frame
   const cluster = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(cluster)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the sides change only with the cut
@@ -30,11 +30,12 @@ export default function View({ compact = false, compared, data, params, playing,
   return (
     <ViewFrame className="gossip-picture">
       <div className="gossip-side scene-legend">
+        {crashed !== undefined && <p className="gossip-beliefs">Nodes that list n{crashed} as</p>}
         <NodeLegend frame={frame} asSquares={!isRing && layout.radius < MIN_SHAPED_RADIUS} />
         {frame.rumor > 0 ? (
           <Deliveries frame={frame} compared={compared as PropagationFrame | undefined} />
         ) : (
-          <MessageLegend frame={frame} />
+          (isRing || crashed === undefined) && <MessageLegend frame={frame} />
         )}
         {frame.convergedIn > 0 && (
           <p className="gossip-converged">All informed in {formatCount(frame.convergedIn, 'rounds')}</p>

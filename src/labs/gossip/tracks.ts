@@ -10,7 +10,7 @@ import { memberLooks } from './view/member-looks.ts'
 
 const markLooks = {
   clean: { label: 'no loss', shape: 'dot', tone: 'fine' },
-  lossy: { label: 'with loss', shape: 'diamond', tone: 'plain' },
+  lossy: { label: 'with a fault', shape: 'diamond', tone: 'plain' },
   missed: { label: 'died out', shape: 'cross', tone: 'failed' },
 } as const
 

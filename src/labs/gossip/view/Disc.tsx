@@ -6,6 +6,7 @@ import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE } from '../model/world
 import type { PropagationFrame } from './data/propagation.ts'
 import { findNearest, type NodeLayout } from './layout.ts'
 import { Mark, type MarkName, MIN_SHAPED_RADIUS, marks } from './Mark.tsx'
+import { NodeTags } from './NodeTags.tsx'
 import { describeNode, listMarks, pressNode } from './nodes.ts'
 
 /** The outcomes of messages by their kind, as in `Deliveries`. */
@@ -23,7 +24,7 @@ const crowdedOpacities = { lost: 0.15, news: 0.4 }
 const MAX_NODES_WITH_LINES = 400
 
 interface NodeMarksProps {
-  /** One ASCII character per node, so that an unchanged cluster is not drawn again. */
+  /** One character per node, so that an unchanged cluster is not drawn again. */
   readonly flags: string
   readonly layout: NodeLayout
   readonly source: number
@@ -69,11 +70,16 @@ export function Disc({ frame, layout }: { readonly frame: PropagationFrame; read
         {Object.entries(recent.length > CROWD ? crowdedOpacities : opacities).map(([outcome, opacity]) => (
           <path key={outcome} data-line={outcome} strokeOpacity={opacity} d={lines[outcome]} />
         ))}
-        <NodeMarks flags={new TextDecoder().decode(flags)} layout={layout} source={rumor > 0 ? source : -1} />
+        <NodeMarks
+          flags={new TextDecoder('utf-16le').decode(Uint16Array.from(flags))}
+          layout={layout}
+          source={rumor > 0 ? source : -1}
+        />
       </svg>
       <span className="scene-node" data-kind="peer" style={{ left: x - 12, top: y - 12, width: 24, height: 24 }}>
         <Press name={`n${target}`} quiet {...pressNode(frame, target)} />
       </span>
+      <NodeTags frame={frame} at={(each) => points[each] ?? [0, 0]} offset={layout.radius + 4} isUnnamed />
       {node >= 0 && <p>{describeNode(frame, node)}</p>}
     </div>
   )

@@ -1,4 +1,4 @@
-import { Heart, X } from 'lucide-react'
+import { Eye, Heart, X } from 'lucide-react'
 import { formatNumber } from '../../../base/units.ts'
 import { Chip } from '../../../view/scene/Node.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
@@ -17,6 +17,7 @@ interface LegendEntry {
 function legendEntries({
   condemned,
   counts,
+  crashed,
   observer,
   rumor,
   slow,
@@ -42,6 +43,12 @@ function legendEntries({
     { shape: 'down', text: 'actually down', count: count('down') },
     { shape: 'away', text: 'has left', count: count('away') },
   ]
+  const beliefs: readonly LegendEntry[] = [
+    { shape: 'believesAlive', text: 'alive', count: count('believesAlive') },
+    { shape: 'believesSuspect', text: 'suspect', count: count('believesSuspect') },
+    { shape: 'believesDead', text: 'dead', count: count('believesDead') },
+  ]
+  if (crashed !== undefined) return [...beliefs, ...rare.filter((meaning) => meaning.count > 0)]
   const usual = rumor > 0 ? spreading : [{ shape: 'knows', text: 'nodes up', count: count('knows') } as const]
   return [...usual, ...rare.filter((meaning) => meaning.count > 0)]
 }
@@ -75,6 +82,15 @@ export function NodeLegend({ asSquares, frame }: NodeLegendProps) {
           <dd>{formatNumber(count)}</dd>
         </div>
       ))}
+      {frame.showsObserver && (
+        <div className="gossip-source">
+          <dt>
+            <Chip icon={Eye} />
+            view in the diagram
+          </dt>
+          <dd>n{frame.observer}</dd>
+        </div>
+      )}
       {frame.rumor > 0 && (
         <div className="gossip-source">
           <dt>{draw('source')}source</dt>

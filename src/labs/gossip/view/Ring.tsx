@@ -11,6 +11,7 @@ import type { Point } from '../../../view/system/LaneMarkers.tsx'
 import { messageReader } from '../model/interception.ts'
 import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE, MEMBERSHIP_MESSAGE } from '../model/world.ts'
 import { type NodeStatus, PARTITIONED_FLAG, type PropagationFrame } from './data/propagation.ts'
+import { NodeTags } from './NodeTags.tsx'
 import { describeNode, listMarks, pressNode } from './nodes.ts'
 
 const looks: Readonly<Record<NodeStatus, Pick<ComponentProps<typeof Node>, 'tone' | 'state'>>> = {
@@ -19,6 +20,9 @@ const looks: Readonly<Record<NodeStatus, Pick<ComponentProps<typeof Node>, 'tone
   fresh: { tone: 'fine', state: 'active' },
   silent: { tone: 'fine' },
   missed: { tone: 'failed' },
+  believesAlive: { tone: 'fine' },
+  believesSuspect: { tone: 'suspect' },
+  believesDead: { tone: 'failed' },
   down: { state: 'down' },
   away: { tone: 'idle', state: 'pending' },
 }
@@ -29,6 +33,8 @@ export const badges: Readonly<Record<string, ReactNode>> = {
   fresh: <Chip icon={Mail} tone="fine" />,
   silent: <Chip icon={Check} tone="fine" />,
   missed: <Chip icon={MailX} tone="failed" />,
+  believesSuspect: <Chip icon={Mail} tone="suspect" />,
+  believesDead: <Chip icon={Mail} tone="failed" />,
   suspect: <Chip icon={CircleHelp} tone="suspect" />,
   condemned: <Chip icon={Skull} tone="failed" />,
   slow: <Chip icon={Hourglass} tone="caution" />,
@@ -91,7 +97,7 @@ function findInside([x, y]: Point, height: number, span: number) {
 
 /** A small cluster with its messages. A line joins each informed node to the node that informed it. */
 export function Ring({ frame, speed }: { readonly frame: PropagationFrame; readonly speed: number }) {
-  const { flags, now, recent, rumor, source, tree } = frame
+  const { crashed, flags, now, recent, rumor, source, tree } = frame
   const nodes = [...flags.keys()]
   return (
     <Scene summary={`${nodes.map((node) => describeNode(frame, node)).join('. ')}.`}>
@@ -135,11 +141,12 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
                   {...looks[status]}
                   ring={rumor > 0 && node === source ? { fraction: 1 } : undefined}
                   object={nameObjects(node, status, overlay)}
-                  badge={badges[overlay ?? (isNamed && rumor > 0 ? status : '')]}
+                  badge={badges[overlay ?? (isNamed && (rumor > 0 || crashed !== undefined) ? status : '')]}
                   press={isNamed || node === Math.max(0, source) ? pressNode(frame, node) : undefined}
                 />
               )
             })}
+            <NodeTags frame={frame} at={at} offset={size / 2 - 8} />
           </>
         )
       }}

@@ -10,7 +10,7 @@ import {
 } from './data/propagation.ts'
 import type { MarkName } from './Mark.tsx'
 
-const statusText: Readonly<Record<NodeStatus, string>> = {
+const statusText: Readonly<Partial<Record<NodeStatus, string>>> = {
   ignorant: 'has not received the rumor',
   knows: 'has the rumor',
   fresh: 'received the rumor in this round',
@@ -33,10 +33,13 @@ export const listMarks = (flag: number): readonly [NodeStatus, ...MarkName[]] =>
 ]
 
 /** Describes a node in a tooltip or to screen readers. */
-export function describeNode({ flags, observer, rumor }: PropagationFrame, node: number): string {
+export function describeNode({ crashed, flags, observer, rumor }: PropagationFrame, node: number): string {
   const texts: Partial<Record<MarkName, string>> = {
     ...statusText,
     ...(rumor === 0 && { knows: 'is up' }),
+    believesAlive: `believes that n${crashed} is alive`,
+    believesSuspect: `suspects n${crashed}`,
+    believesDead: `has marked n${crashed} dead`,
     slow: 'is slow or distant',
     suspect: `is suspected by n${observer}`,
     condemned: `is marked dead by n${observer}`,

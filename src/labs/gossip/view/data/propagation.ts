@@ -1,26 +1,39 @@
 import type { Millis } from '../../../../base/units.ts'
-import { ALIVE, DEAD, SUSPECT, stateOf } from '../../../../engines/gossip/member.ts'
+import { DEAD, SUSPECT } from '../../../../engines/gossip/member.ts'
 import { REMOVED, SUSCEPTIBLE } from '../../../../engines/gossip/rumor.ts'
-import { viewOf } from '../../../../engines/gossip/swim.ts'
 import { DEPARTED, RUNNING } from '../../../../kits/replicas/nodes.ts'
 import { messagesBetween } from '../../../../kits/tracing.ts'
+import { hasMembershipIncident } from '../../diagrams/index.ts'
 import { MAX_CIRCLE_NODES } from '../../model/geometry.ts'
 import { type GossipWorld, MEMBERSHIP_MESSAGE, NEVER } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
+import { findCrashInNews, readBelief } from './crash-news.ts'
 
 /**
- * Display statuses, indexed by the low three bits of a node's flags. A node is `missed` if no node still spreads the
- * rumor that it lacks.
+ * Display statuses, indexed by the low four bits of a node's flags. A node is `missed` if no node still spreads the
+ * rumor that it lacks. The last three are what a node believes about a crashed one.
  */
-export const nodeStatuses = ['ignorant', 'knows', 'fresh', 'silent', 'down', 'away', 'missed'] as const
+export const nodeStatuses = [
+  'ignorant',
+  'knows',
+  'fresh',
+  'silent',
+  'down',
+  'away',
+  'missed',
+  'believesAlive',
+  'believesSuspect',
+  'believesDead',
+] as const
 export type NodeStatus = (typeof nodeStatuses)[number]
 const [UNINFORMED, KNOWS, FRESH, SILENT, FALLEN, GONE, MISSED] = [0, 1, 2, 3, 4, 5, 6] as const
-export const STATUS_MASK = 7
+const [BELIEVES_ALIVE, BELIEVES_SUSPECT, BELIEVES_DEAD] = [7, 8, 9] as const
+export const STATUS_MASK = 15
 /** Flag bits stored above the display status. */
-export const SLOW_FLAG = 8
-export const SUSPECTED_FLAG = 16
-export const DECLARED_DEAD_FLAG = 32
-export const PARTITIONED_FLAG = 64
+export const SLOW_FLAG = 16
+export const SUSPECTED_FLAG = 32
+export const DECLARED_DEAD_FLAG = 64
+export const PARTITIONED_FLAG = 128
 
 /** Maximum number of messages drawn per frame. */
 const MAX_SHOWN = 1200
@@ -29,8 +42,10 @@ const LINGER_TIME: Millis = 2000
 const MAX_RECENT = 300
 
 /** Builds a view frame from the simulation state. */
-export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipParams, now: Millis) {
+export function readPropagationFrame(world: GossipWorld, params: GossipParams, now: Millis) {
   const { partitioned, nodes, up } = world.replicas
+  const crashed = findCrashInNews(world, params, now)
+  const rumor = crashed === undefined ? world.number : 0
   const flags = new Uint8Array(nodes.used)
   const counts = nodeStatuses.map(() => 0)
   const { comparisons, known, lost, news } = world.ownTotals
@@ -38,7 +53,7 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
   let suspected = 0
   let condemned = 0
   for (let node = 0; node < nodes.used; node += 1) {
-    const mark = flagsOf(world, node)
+    const mark = flagsOf(world, node, crashed)
     flags[node] = mark
     counts[mark & STATUS_MASK] = (counts[mark & STATUS_MASK] as number) + 1
     if ((mark & SLOW_FLAG) !== 0) slow += 1
@@ -57,58 +72,68 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     falseDeaths: world.stats.falseDeaths,
     /** The node whose membership list is displayed. */
     observer: world.stats.observer,
+    /** Whether the Overview's diagram draws that list. */
+    showsObserver: world.detector !== 'off' && (world.number === 0 || hasMembershipIncident(world, params, now)),
+    /** The node whose crash is the news that the picture follows, in place of a rumor. */
+    crashed,
     now,
     source: world.source,
-    rumor: world.number,
+    /** The number of the rumor that is drawn, or 0. */
+    rumor,
     round: world.round.number,
     /** The rounds that the rumor took to reach every node, or 0 if it has not. */
-    convergedIn: world.complete === NEVER ? 0 : world.rounds,
+    convergedIn: world.complete === NEVER || rumor === 0 ? 0 : world.rounds,
     up,
     /** The messages of the current rumor, by outcome. */
     deliveries: { news, known, lost },
     /** The anti-entropy messages since the current rumor began. */
     comparisons,
-    cutShare: partitioned ? cutShare : 0,
+    cutShare: partitioned ? params.cutShare : 0,
     /** The number of earlier rumors that missed a node. */
-    incompleteRumors: world.incompleteRumors,
-    recent: listMessages(world, now),
-    tree: Object.entries(world.informedBy).map(([to, from]) => [from, Number(to)] as const),
+    incompleteRumors: rumor === 0 ? 0 : world.incompleteRumors,
+    recent: listMessages(world, now, crashed !== undefined),
+    tree: Object.entries(rumor === 0 ? {} : world.informedBy).map(([to, from]) => [from, Number(to)] as const),
   }
 }
 
 export type PropagationFrame = ReturnType<typeof readPropagationFrame>
 
-function flagsOf(world: GossipWorld, node: number): number {
+function flagsOf(world: GossipWorld, node: number, crashed: number | undefined): number {
   const { partitioned, network, nodes } = world.replicas
-  let mark: number = statusOf(world, node)
+  let mark: number = statusOf(world, node, crashed)
   if ((network.slowness[node] as number) > 0 || (nodes.extraLatency[node] as number) > 0) mark |= SLOW_FLAG
   if (partitioned && network.side[node] !== 0) mark |= PARTITIONED_FLAG
-  const observed = observedState(world, node)
+  const observed = readBelief(world, world.stats.observer, node)
   return observed === SUSPECT ? mark | SUSPECTED_FLAG : observed === DEAD ? mark | DECLARED_DEAD_FLAG : mark
 }
 
-/** Returns a node's state in the observer's membership list, or as the user's class last reported it. */
-function observedState({ designed, designSlot, heartbeats, swim, stats }: GossipWorld, node: number): number {
-  if (node === stats.observer) return ALIVE
-  if (designSlot?.code) return designed?.[node]?.answer ?? ALIVE
-  if (swim) return stateOf(viewOf(swim, stats.observer, node))
-  return heartbeats ? stateOf(heartbeats.views[stats.observer * heartbeats.members + node] as number) : ALIVE
+function statusOf(world: GossipWorld, node: number, crashed: number | undefined): number {
+  const state = world.replicas.nodes.state[node]
+  if (state !== RUNNING) return state === DEPARTED ? GONE : FALLEN
+  if (crashed === undefined) return rumorStatusOf(world, node)
+  const belief = readBelief(world, node, crashed)
+  return belief >= DEAD ? BELIEVES_DEAD : belief === SUSPECT ? BELIEVES_SUSPECT : BELIEVES_ALIVE
 }
 
-function statusOf({ inFlight, number, replicas, rumor, round }: GossipWorld, node: number): number {
-  const state = replicas.nodes.state[node]
-  if (state !== RUNNING) return state === DEPARTED ? GONE : FALLEN
+function rumorStatusOf({ inFlight, number, rumor, round }: GossipWorld, node: number): number {
   if (number === 0) return KNOWS
   if (rumor.state[node] === SUSCEPTIBLE) return rumor.infective === 0 && inFlight === 0 ? MISSED : UNINFORMED
   if (rumor.state[node] === REMOVED) return SILENT
   return round.number > 0 && (rumor.receivedAt[node] as number) >= round.at ? FRESH : KNOWS
 }
 
-/** Returns a large cluster's current round, or a small one's latest messages, which leave out probes once there is a rumor. */
-function listMessages({ began, number, replicas: { messages, nodes }, round }: GossipWorld, now: Millis) {
+/**
+ * Returns a large cluster's current round, or a small one's latest messages: those of its rumor, or else its probes. A
+ * large cluster's probes are not traced.
+ */
+function listMessages(world: GossipWorld, now: Millis, isAboutCrash: boolean) {
+  const { began, number, replicas, round } = world
+  const { messages, nodes } = replicas
   if (nodes.used > MAX_CIRCLE_NODES)
-    return messagesBetween(messages, round.at, now, MAX_SHOWN).filter(({ sentAt }) => sentAt >= round.at)
-  return messagesBetween(messages, now - LINGER_TIME, now, MAX_RECENT).filter(
-    ({ kind, sentAt }) => number === 0 || (kind !== MEMBERSHIP_MESSAGE && sentAt >= began),
+    return isAboutCrash
+      ? []
+      : messagesBetween(messages, round.at, now, MAX_SHOWN).filter(({ sentAt }) => sentAt >= round.at)
+  return messagesBetween(messages, now - LINGER_TIME, now, MAX_RECENT).filter(({ kind, sentAt }) =>
+    isAboutCrash ? kind === MEMBERSHIP_MESSAGE : number === 0 || (kind !== MEMBERSHIP_MESSAGE && sentAt >= began),
   )
 }
