@@ -10,6 +10,8 @@ export interface Example<P extends Params = Params> {
   readonly view: string
   /** Replaces the lab's question. It must fit one line above the view. */
   readonly question: string
+  /** Stands there instead while the run does not use the view's mechanism, and says why the view stays grey. */
+  readonly idleReason?: string
   /** Replace the lab's load and fault sliders, and its main settings. */
   readonly dials?: readonly (keyof P & string)[]
   readonly settings?: readonly (keyof P & string)[]

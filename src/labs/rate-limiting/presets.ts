@@ -291,6 +291,7 @@ export const presets = definePresets<typeof params>([
     example: {
       view: 'gates',
       question: 'Can one user crowd out the others?',
+      idleReason: 'Nothing lights up, because this run has no limits per user or IP.',
       dials: ['background', 'patternRate'],
       settings: ['userRate', 'addressRate', 'globalRate'],
       isShownBy: ({ focus, users }) => focus === 'gates' && users > 1,

@@ -24,7 +24,13 @@ export function TabNotice({ lab, tab: { key, kind }, offersExample }: TabNoticeP
   )
   const change = useDisplayedRun(({ frame }) => describeActivation(lab, key, frame?.params))
   if (canOpen && example && example !== running && !isShown)
-    return <Notice text={example.question} label="Open example" run={() => openExample(lab, preset!)} />
+    return (
+      <Notice
+        text={(change && example.idleReason) || example.question}
+        label="Open example"
+        run={() => openExample(lab, preset!)}
+      />
+    )
   if (canOpen && running && kind === 'overview')
     return <Notice text="This is your run of the example." label="Leave example" run={() => leaveExample(lab)} />
   if (change === '') return null
