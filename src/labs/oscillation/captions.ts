@@ -49,7 +49,9 @@ export const jittering = inPast(
   defineCaption(
     'jittering',
     ({ lowest, needed }) => (needed - lowest > MIN_SWING ? 'failed' : 'caution'),
-    (range: Range) => describeRange(range, 'varied'),
+    // A swing that is building up outgrows its range while the sentence is being read.
+    (range: Range & { readonly isBuilding?: boolean }) =>
+      range.isBuilding ? 'The count **swung past its target** in both directions.' : describeRange(range, 'varied'),
   ),
 )
 
@@ -111,7 +113,7 @@ export function condition({ latest, now, params, world }: LoopRunState): LoopCon
     if (isSwinging(world)) return { ...swinging({ ...range, isDelayed }, miss), extent: measureSwing(range) }
     // A swing that is building up changes sides faster than a caption for each side could be read.
     const hasBothSides = Math.min(range.highest - needed, needed - range.lowest) > SETTLING_TOLERANCE
-    if (hasSteadyLoad && isDelayed && hasBothSides) return jittering(range, miss)
+    if (hasSteadyLoad && isDelayed && hasBothSides) return jittering({ ...range, isBuilding: true }, miss)
     // The response is another sentence, with a reading time of its own.
     return { ...adjusting({ hasAdded, needed, ready }, miss), variant: hasAdded ? 'added' : undefined }
   }
