@@ -28,6 +28,8 @@ export interface Removable<P extends Params = Params> {
   readonly name: string
   /** The settings that turn it off. */
   readonly set: Partial<Values<P>>
+  /** Whether the run has it. By default it does unless it has all of those settings. */
+  isOn?(params: Values<P>): boolean
   /** The key of the figure that it improves, among the `furtherGains` of the lab's `without`. */
   readonly gain: string
   /** What the mechanism needs in order to help. This sentence is shown if it gained nothing. */

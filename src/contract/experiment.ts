@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import type { Removable } from './comparison.ts'
 import type { Params, ParamValue, Values } from './param.ts'
 
 interface Period {
@@ -93,6 +94,8 @@ export interface Experiment<P extends Params = Params> {
   /** What the mechanism is for, in everyday words and at most 90 characters. It stands above the hint's steps. */
   readonly purpose?: string
   readonly steps: readonly ExperimentStep<P>[]
+  /** The one of the lab's `removables` that the answer is about. The hint then offers the run without only that. */
+  readonly removable?: Pick<Removable<P>, 'gain' | 'isOn' | 'name'>
   /** The probe whose extremes the conclusion needs. */
   readonly rangeOf?: string
   /**

@@ -69,7 +69,9 @@ export function focusOn(lab: AnyLab, { gain, hint, name, set }: Removable): AnyL
 
 /** Lists the further mechanisms that are on, and so can be taken away. */
 export const listRemovable = (removables: readonly Removable[], params: ParamValues): readonly Removable[] =>
-  removables.filter(({ set }) => Object.entries(set).some(([key, value]) => params[key] !== value))
+  removables.filter(
+    ({ isOn, set }) => isOn?.(params) ?? Object.entries(set).some(([key, value]) => params[key] !== value),
+  )
 
 /**
  * Keeps the mechanism until `from`, so that what happens then meets the same state in both runs. A design, or a setting

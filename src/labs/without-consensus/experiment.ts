@@ -1,6 +1,7 @@
 import { formatCount } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
+import { quotas } from './without.ts'
 
 export const experiment: Experiment<typeof params> = {
   purpose: 'Copies of data can accept changes on their own, and merge them later.',
@@ -26,6 +27,7 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 4000 && value('rights') >= 58,
     },
   ],
+  removable: quotas,
   explainMiss: (_merged, { value }) =>
     value('bad') !== 0 && `Quotas did not keep the limit: they oversold ${formatCount(value('bad'), 'tickets')}.`,
   conclude: (merged) =>

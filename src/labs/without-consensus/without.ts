@@ -1,3 +1,4 @@
+import type { Removable } from '../../contract/comparison.ts'
 import type { Figure } from '../../contract/without.ts'
 import { defineWithout } from '../../contract/without.ts'
 import type { ShopWorld } from './model/world.ts'
@@ -10,7 +11,7 @@ const names: Readonly<Record<ReplicationStrategy, string>> = {
   overwrite: 'CRDT merge',
   union: 'set union',
   merge: 'CRDT merge',
-  rights: 'quotas',
+  rights: 'quotas and merging',
   majority: 'majority approval',
   homes: 'quorums',
   standIns: 'quorums',
@@ -26,6 +27,16 @@ const incorrect =
   (shared: ShopParams['shared']): Reader =>
   (world, values, now) =>
     values.shared === shared ? total('incorrect')(world, values, now) : 0
+
+/** Without their quotas, the shops still merge their sales. */
+export const quotas: Removable<typeof params> = {
+  name: 'quotas',
+  set: { way: 'merge' },
+  isOn: ({ shared, way }) => shared === 'tickets' && way === 'rights',
+  gain: 'oversoldByMerging',
+  hint: 'They matter only when the shops sell their last tickets.',
+  applies: () => true,
+}
 
 /** The same requests when the latest write replaces the others. A price is read from and written to one replica. */
 export const without = defineWithout<typeof params, ShopWorld>({
@@ -53,6 +64,14 @@ export const without = defineWithout<typeof params, ShopWorld>({
       read: incorrect('basket'),
     },
     stale: { label: 'Stale reads', text: '{n} {read was|reads were} stale', read: incorrect('price'), isNoisy: true },
+  },
+  furtherGains: {
+    oversoldByMerging: {
+      label: 'Oversold tickets',
+      text: '{n} {ticket was|tickets were} oversold',
+      read: incorrect('tickets'),
+      isViolation: true,
+    },
   },
   prices: {
     rejected: {

@@ -170,7 +170,8 @@ export function describeHint(stage: HintStage, lab: AnyLab, session: Session, is
 
 /** The one thing that the hint's button offers after the conclusion. */
 export type Suggestion = { readonly label: string } & (
-  | { readonly kind: 'walkthrough' | 'without' | 'edit' | 'replay' }
+  | { readonly kind: 'walkthrough' | 'edit' | 'replay' }
+  | { readonly kind: 'without'; readonly part?: string }
   | { readonly kind: 'tune'; readonly setting: string }
 )
 
@@ -189,6 +190,9 @@ export function suggestNext(
   const { params } = session.frame!
   if (stage !== 'tune' && selectExperiment(session)?.isMissed)
     return { kind: 'walkthrough', label: 'Show me what happened' }
+  const { removable } = lab.play!.experiment ?? {}
+  if (stage !== 'tune' && removable?.isOn?.(params))
+    return { kind: 'without', part: removable.gain, label: `See it without ${removable.name}` }
   if (stage !== 'tune') return { kind: 'without', label: `See it without ${lab.play!.without.name(params)}` }
   if (canTune(session)) return { kind: 'replay', label: 'Compare your change' }
   if (!knowsEditing) return { kind: 'edit', label: 'Drag an action in the charts' }

@@ -45,6 +45,7 @@ export function followSuggestion(suggestion: Suggestion): void {
         `[data-param="${suggestion.setting}"] :is([type="range"], [role="switch"], input:checked, select)`,
       )
       ?.focus()
+  else if (suggestion.kind === 'without' && suggestion.part) compare({ kind: 'without', part: suggestion.part })
   else if (suggestion.kind === 'without')
     compare({ kind: useSession.getState().frame?.outcome?.isOff ? 'restored' : 'without' })
   else if (suggestion.kind === 'walkthrough') showIncident()
