@@ -40,10 +40,9 @@ function conclude(id: string, figures: Numbers): string | false {
 }
 
 test.each<[string, string, Numbers, Numbers]>([
-  ['api-gateway', 'many users were affected', { legitimateOk: 100 }, { hurt: 5 }],
+  ['api-gateway', 'a user failed after authentication came first', { '1:hurt': 5 }, { '2:hurt': 1 }],
   ['autoscaling', 'nothing flapped', { flaps: 1 }, { flaps: 0 }],
   ['autoscaling', 'instances are still starting', { flaps: 1 }, { desired: 1 }],
-  ['cascading-timeouts', 'no work was wasted', { wastedCalls: 1 }, { wastedCalls: 0 }],
   ['circuit-breaker', 'no failures opened it', { 'machine.opens': 1 }, { 'machine.opens': 0 }],
   ['deployment-controller', 'a bad release was promoted', {}, { '2:machine.completes': 1 }],
   ['deployment-controller', 'Too few pods were ready', {}, { overCapacity: 1 }],
@@ -53,11 +52,12 @@ test.each<[string, string, Numbers, Numbers]>([
   ['hierarchical-control', 'leases saved no messages', { byHanded: 900, questions: 9 }, { reports: 9 }],
   ['hysteresis', 'a gap beyond the noise did not help', { changes: 9, band: 0.2, noise: 0.3 }, { noise: 0.1 }],
   ['oscillation', 'the swing had already died down', { swing: -90 }, { swing: -5 }],
-  ['push-or-pull', 'pull did no better', { wrongPush: 8 }, { wrongPull: 8 }],
   ['rate-limiting', 'the peak had other limits', { peak: 20, bucketMost: 20 }, { bucketMost: 15 }],
   ['rate-limiting', 'the log allowed as much', { peak: 20, bucketMost: 20 }, { most: 20 }],
   ['split-brain', 'a commit was lost', {}, { lost: 1 }],
-  ['thundering-herd', 'a read failed', {}, { 'without.failed': 1 }],
+  ['thundering-herd', 'there was no herd', { duplicates: 9, '0:duplicates': 0 }, { '0:duplicates': 9 }],
+  ['thundering-herd', 'a read failed under the lock', { duplicates: 9, '0:duplicates': 0 }, { '3:failed': 1 }],
+  ['thundering-herd', 'the lock let a duplicate pass', { duplicates: 9, '0:duplicates': 0 }, { '3:duplicates': 10 }],
   ['without-consensus', 'quotas oversold', { '0:bad': 5 }, { '1:bad': 1 }],
 ])('%s draws no lesson if %s', (id, _, supporting, change) => {
   expect(conclude(id, supporting)).toBeTypeOf('string')
@@ -65,7 +65,7 @@ test.each<[string, string, Numbers, Numbers]>([
 })
 
 test.each<[string, RegExp, Numbers, Numbers]>([
-  ['health-checks', /one hang in/, { removals: 1, restarts: 1, 'container.readies': 1 }, { restarts: 2 }],
+  ['health-checks', /the hung pod in/, { removals: 1, restarts: 1, 'container.readies': 1 }, { restarts: 2 }],
   ['hysteresis', /rarely crosses/, { singleChanges: 9, band: 0.2, noise: 0.1 }, { noise: 0.3 }],
 ])('the lesson of %s claims %s with %o, but not with %o', (id, claim, supporting, change) => {
   expect(conclude(id, supporting)).toMatch(claim)
@@ -77,15 +77,14 @@ test('the deadline gets no credit if requests succeeded again before it was prop
   expect(experiment.explainMiss!(...seen.with(2, { ...seen[2]!, value: () => 2 }))).toMatch(/already succeeding/)
 })
 
-test('the gateway’s lesson fits the hint after a long flood', () => {
-  const lesson = conclude('api-gateway', { limited: 99_000, hurt: 100, legitimateOk: 20_000 })
-  expect(lesson).toMatch(/^.{1,135}$/)
-})
-
 test.each<[string, number, 'until' | 'explainMiss', Numbers, Numbers]>([
-  ['cascading-timeouts', 0, 'until', { line: 5 }, { line: 0 }],
-  ['feedback-loops', 0, 'until', { recent: 0 }, { recent: 0.5 }],
-  ['feedback-loops', 1, 'explainMiss', { recent: 1 }, { recent: 0.5 }],
+  ['api-gateway', 1, 'until', { 'without.limitedUsers': 1 }, { 'without.limitedUsers': 0 }],
+  ['cascading-timeouts', 0, 'until', { answered: 1, skippedCalls: 1 }, { skippedCalls: 0 }],
+  ['cascading-timeouts', 1, 'until', { line: 5, wastedCalls: 1 }, { line: 0 }],
+  ['cascading-timeouts', 1, 'until', { line: 5, wastedCalls: 10, answered: 3 }, { wastedCalls: 9 }],
+  ['feedback-loops', 0, 'until', { recent: 0, repeated: 1 }, { recent: 0.5 }],
+  ['feedback-loops', 1, 'until', { recent: 1 }, { recent: 0.5 }],
+  ['push-or-pull', 1, 'until', { sinceChange: 5000, wrongPush: 6, wrongPull: 1 }, { wrongPull: 2 }],
   ['gossip', 1, 'until', { nodes: 200, endedRumors: 1, lastMissed: 20 }, { lastMissed: 197 }],
   ['gossip', 1, 'until', { nodes: 200, endedRumors: 1, lastMissed: 3 }, { lastMissed: 0 }],
   ['health-checks', 0, 'explainMiss', { available: 1 }, { available: 0 }],
@@ -114,15 +113,13 @@ test.each([
   ['feedback-loops', 2],
   ['gossip', 1],
   ['oscillation', 1],
-  ['thundering-herd', 1],
+  ['thundering-herd', 2],
   ['without-consensus', 1],
 ])('%s compares no steps under different loads', (id, index) => {
   expect(doubleDuring(id, index).conclusion).toMatch(/changed too/)
 })
 
-test.each([
-  ['health-checks', 2, 'liveFall'],
-  ['push-or-pull', 1, 'pullEvery'],
-])('%s ignores a change after its last figure', (id, index, setting) => {
-  expect(doubleDuring(id, index, setting).conclusion).not.toMatch(/^With/)
+test('a change after the last figure is not named', () => {
+  expect(doubleDuring('health-checks', 2, 'liveFall').conclusion).not.toMatch(/Also changed/)
+  expect(doubleDuring('health-checks', 1, 'liveFall').conclusion).toMatch(/Also changed/)
 })

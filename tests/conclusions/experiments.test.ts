@@ -3,7 +3,7 @@ import { concludes } from './first-screen.ts'
 
 describe('How do you keep 10,000 clients from hitting the backend when a key expires?', () => {
   concludes('thundering-herd', 'coalescing allows one query per server, and a shared lock one in all', (open) => {
-    const run = open().followHint().wait(5)
+    const run = open().set({ clients: 5000 }).wait(5)
     expect(run.probe('mostAtOnce')).toBeLessThanOrEqual(20)
     expect(run.verdict.kind).toBe('helps')
     expect(run.set({ scope: 'shared' }).wait(3).growth('duplicates', 6)).toBe(0)
@@ -44,7 +44,9 @@ describe('What happens when requests stack up in a call chain, and how do you se
     (open) => {
       const served = (settings: object) =>
         open()
-          .followHint(2)
+          .set({ passesDeadline: false })
+          .wait(5)
+          .set({ arrivalRate: 15 })
           .wait(15)
           .set({ ...settings })
           .wait(8)
@@ -76,15 +78,22 @@ describe('What happens in a 3–2 partition, and how do you prevent conflicting 
 
 describe('How does an API gateway protect its users and backends?', () => {
   concludes('api-gateway', 'breakers route around a broken backend, and a user limit contains a noisy user', (open) => {
-    const run = open().followHint(2).wait(3)
+    const run = open().press('break').wait(5).press('noisy').wait(3)
     expect([run.probe('hurt'), run.probe('usable')]).toEqual([0, 3])
     expect(run.probe('limited')).toBeGreaterThan(1000)
     expect(run.verdict.kind).toBe('helps')
   })
 
+  concludes('api-gateway', 'a limit before authentication also rejects those who share the flood’s address', (open) => {
+    const run = open().followHint(2).wait(30)
+    expect(run.probe('hurt')).toBeGreaterThan(0)
+    expect(run.set({ gateOrder: 'kong' }).growth('hurt', 30)).toBe(0)
+    expect(run.growth('limited', 1)).toBeGreaterThan(400)
+  })
+
   concludes('api-gateway', 'routing by load needs a health check, because a failing backend looks idle', (open) => {
     const failures = (balance: string, guard: string) =>
-      open().set({ arrivalRate: 25, tries: 1, balance, guard }).press('break').wait(10).probe('hurt')
+      open().set({ arrivalRate: 25, gateOrder: 'kong', tries: 1, balance, guard }).press('break').wait(10).probe('hurt')
     expect(failures('leastConnections', 'none')).toBeGreaterThan(1.5 * failures('roundRobin', 'none'))
     expect(failures('leastConnections', 'breaker')).toBeLessThan(failures('roundRobin', 'none') / 4)
   })

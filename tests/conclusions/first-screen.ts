@@ -4,11 +4,12 @@ import { listMainSettings } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { type ParamValue, type ParamValues, withDependentBounds } from '../../src/contract/param.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
-import { readOutcome } from '../../src/contract/without.ts'
+import { figuresOf, readOutcome } from '../../src/contract/without.ts'
 import { readCaption } from '../../src/explain/caption.ts'
 import { loadLabCore } from '../../src/labs/catalog.ts'
 import { toInterventions } from '../../src/scenario/run.ts'
 import { type Scenario, withSettings } from '../../src/scenario/scenario.ts'
+import { findStrategyChange } from '../../src/scenario/strategy.ts'
 import { withoutMechanism } from '../../src/scenario/without.ts'
 import { changeOf, playPreset, playScenario, press, virtualTime } from '../contract/play-session.ts'
 import { type AnyRun, startRun } from '../contract/running.ts'
@@ -115,6 +116,25 @@ export class Visit {
   /** The sentence below the two runs. */
   get verdict() {
     const outcomeOf = (visit: Visit) => readOutcome(this.lab.play!.without, visit.#run as never)
+    return describeWithout(this.lab, outcomeOf(this), outcomeOf(this.without()))
+  }
+
+  /** The same sentence about the time since the strategy was last changed, which is all that the page compares. */
+  get verdictSinceSwitch() {
+    const since = findStrategyChange(this.lab, this.scenario, this.now)
+    if (since === 0) return this.verdict
+    const { without } = this.lab.play!
+    const outcomeOf = (visit: Visit) => {
+      const earlier = startRun(this.lab, visit.scenario)
+      earlier.advance({ time: since, event: Infinity })
+      const { figures: before } = readOutcome(without, earlier)
+      const outcome = readOutcome(without, visit.#run)
+      const counts = Object.entries(figuresOf(without)).filter(
+        ([, each]) => !(each.isPeak ?? each.isLevel ?? each.isStatistic),
+      )
+      const growth = counts.map(([key]) => [key, outcome.figures[key]! - before[key]!])
+      return { ...outcome, figures: { ...outcome.figures, ...Object.fromEntries(growth) } }
+    }
     return describeWithout(this.lab, outcomeOf(this), outcomeOf(this.without()))
   }
 

@@ -24,18 +24,18 @@ describe('Why do control systems oscillate, and how do you dampen them?', () => 
 
 describe('Why does Kubernetes pull, and what are the trade-offs?', () => {
   concludes('push-or-pull', 'agents that reconcile replace dead workers, and pushed commands do not', (open) => {
-    const run = open().followHint().wait(40)
+    const run = open().press('kill').wait(40)
     expect(Math.min(run.probe('wrongPush'), run.probe('wrongAck'))).toBeGreaterThan(12)
     expect(Math.max(run.probe('wrongPull'), run.probe('wrongWatch'))).toBeLessThan(7)
     expect([run.verdict.kind, run.set({ way: 'pull' }).verdict.kind]).toEqual(['helps', 'helps'])
   })
 
   concludes('push-or-pull', 'a watch repairs drift only through its resync', (open) => {
-    expect(open().followHint().set({ resyncEvery: 0 }).wait(40).probe('wrongWatch')).toBeGreaterThan(12)
+    expect(open().press('kill').set({ resyncEvery: 0 }).wait(40).probe('wrongWatch')).toBeGreaterThan(12)
   })
 
   concludes('push-or-pull', 'a shorter resync interval repairs sooner, and costs no messages', (open) => {
-    const [often, rarely] = [1000, 20_000].map((resyncEvery) => open().set({ resyncEvery }).followHint().wait(40))
+    const [often, rarely] = [1000, 20_000].map((resyncEvery) => open().set({ resyncEvery }).press('kill').wait(40))
     expect(often!.probe('wrongShare')).toBeLessThan(rarely!.probe('wrongShare') / 2)
     expect(often!.probe('sentWatch')).toBe(rarely!.probe('sentWatch'))
   })

@@ -20,7 +20,7 @@ function listLitArrows(lab: AnyLab, setting: string, key?: string): readonly str
 
 /** Main settings that govern another mechanism than the Overview draws, with the diagram that has it. */
 const ELSEWHERE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'api-gateway': { balance: 'tries', tries: 'tries', userRate: 'gates' },
+  'api-gateway': { balance: 'tries', tries: 'tries', gateOrder: 'gates', addressRate: 'gates', userRate: 'gates' },
   'distributed-lock': { fencing: 'storage' },
   'split-brain': { copiesNeeded: 'decision' },
 }

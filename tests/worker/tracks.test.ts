@@ -152,7 +152,8 @@ describe('a lab’s rows agree with its run', () => {
     const { tracks } = await open('push-or-pull', 'acts=3100:kill', 15_000)
     const marked = (key: string) =>
       tracks[key]!.lanes!.filter(({ marks }) => marks!.some(({ at }) => at > 3100)).map(({ name }) => name)
-    expect([marked('eventLanes'), marked('repairLanes')]).toEqual([['deaths'], ['pull', 'watch']])
+    const rows = ['eventLanes', 'repairLanes', 'ackRepairLanes', 'watchRepairLanes']
+    expect(rows.map(marked)).toEqual([['deaths'], ['pull'], [], ['watch']])
   })
 
   test('only merging oversells, and buyers are counted across sales', async () => {

@@ -184,10 +184,12 @@ export class ExperimentControls {
     return this.#isRaise(gesture) ? Number(params[set]) >= within[0] : Number(params[set]) <= within[1]
   }
 
-  #isRaise({ set, to }: SettingGesture): boolean {
-    const opening = this.opening[set]!
-    if (to !== opening) return to > opening
-    return this.#steps.some((step) => 'set' in step && step.set === set && step.to < opening)
+  /** Compares with the value that an earlier step gave the setting, or else with Play's opening. */
+  #isRaise(gesture: SettingGesture): boolean {
+    const steps: readonly ExperimentGesture[] = this.#steps
+    const earlier = steps.slice(0, Math.max(0, steps.indexOf(gesture)))
+    const before = earlier.findLast((step) => 'set' in step && step.set === gesture.set)
+    return gesture.to > (before && 'set' in before ? before.to : this.opening[gesture.set]!)
   }
 
   #settingsOf(act: string): ParamValues {

@@ -121,6 +121,8 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
     arrivalRate: { meaning: 'The gateway spreads those requests over its backends.', object: 'users' },
     flaky: { meaning: 'That share of the gateway’s connections to any backend fails.', object: 'backends' },
     tries: { meaning: 'The gateway tries a request on up to that many backends.', object: 'gateway' },
+    addressRate: { meaning: 'All users behind one IP address share that limit.', object: 'gateway' },
+    gateOrder: { meaning: 'Only a limit after the token check knows which user is calling.', object: 'gateway' },
     userRate: { meaning: 'The gateway limits how often each user may send requests.', object: 'gateway' },
   },
   mechanism: {
@@ -153,7 +155,7 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
         text: 'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. Those never reach the backends.',
       })),
       onState(
-        { role: 'harm', object: 'users' },
+        { key: 'failed', role: 'harm', object: 'users' },
         (run) =>
           rise(run, ({ failed }) => failed) > 0 && {
             title: 'A user’s request failed.',

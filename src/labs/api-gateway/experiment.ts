@@ -1,47 +1,56 @@
-import { formatNumber } from '../../base/units.ts'
+import { formatCount, formatNumber } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
-const describeFailed = ({ growth }: Observation<typeof params>): string =>
-  `${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))}`
+/** The legitimate requests that a limit rejected, from the start of one step to the start of the next. */
+const countLimited = (step: Observation<typeof params>, next: Observation<typeof params>): number => {
+  const before = ({ growth, value }: Observation<typeof params>): number =>
+    value('without.limitedUsers') - growth('without.limitedUsers')
+  return before(next) - before(step)
+}
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'A gateway guards a service’s entrance, and sends requests to servers that work.',
+  purpose: 'A gateway checks who is calling, limits each caller, and picks a server that works.',
   steps: [
     {
-      press: 'break',
-      or: ['faults'],
-      watch: 'its breaker route around it',
-      event: 'ejected',
-      until: ({ lasted, value }) => lasted >= 4000 && value('usable') < 4 && value('usable') > 0,
-    },
-    {
       press: 'noisy',
-      or: ['arrivalRate', 'noisyRate', 'forgedRate', 'accountsRate'],
+      or: ['noisyRate'],
       effect: 'add a noisy user',
-      watch: 'the rate limit reject the flood',
+      watch: 'the user limit reject the flood',
       event: 'limited',
       until: ({ growth, lasted }) => lasted >= 3000 && growth('limited') > 0,
     },
-    { press: 'calm', ends: 1, watch: 'the rejections end', steady: 'limited', until: ({ lasted }) => lasted >= 1000 },
     {
-      press: 'heal',
-      ends: 0,
-      effect: 'heal the backend',
-      watch: 'the backend return',
-      event: 'returned',
-      steady: 'usable',
-      until: ({ lasted, value }) => lasted >= 2000 && value('usable') === 4,
+      set: 'addressRate',
+      to: 20,
+      within: [5, 100],
+      effect: 'limit each IP address first',
+      watch: 'it reject an innocent user too',
+      event: 'failed',
+      until: ({ growth, lasted }) => lasted >= 4000 && growth('without.limitedUsers') > 0,
+    },
+    {
+      set: 'gateOrder',
+      to: 'kong',
+      isComparison: true,
+      effect: 'authenticate first',
+      watch: 'only the flood get rejected',
+      until: ({ growth, lasted }) => lasted >= 6000 && growth('limited') > 0,
     },
   ],
-  explainMiss: (_broken, _flood, _calm, _healed, whole) =>
-    whole.growth('hurt') >= 0.05 * whole.growth('legitimateOk') &&
-    `The gateway did not protect its users: ${describeFailed(whole)} legitimate requests failed.`,
-  conclude: (_broken, _flood, _calm, _healed, whole) =>
-    '**Rate limits** stop a flood before it reaches the backends, and **load balancing** avoids a broken one. ' +
-    `So ${describeFailed(whole)} legitimate requests failed.`,
-  notes: (broken, _flood, _calm, _healed, { growth, span }) => [
-    { row: 'response', text: 'faulty backend avoided', start: broken.end },
-    { row: 'result', text: `${formatNumber(growth('hurt'))} failed`, ...span },
+  explainMiss: (_flood, _byAddress, { growth }) =>
+    growth('hurt') > 0 &&
+    `Authenticating first did not protect every user: ${formatCount(growth('hurt'), 'legitimate requests')} failed.`,
+  conclude: (_flood, byAddress, byUser) =>
+    '**Authenticate, then limit each user, then balance the load.** A limit that runs first sees only IP addresses, ' +
+    `so it rejected ${formatCount(countLimited(byAddress, byUser), 'innocent requests')} with the flood.`,
+  notes: (_flood, byAddress, byUser) => [
+    {
+      row: 'result',
+      text: `limit first: ${formatNumber(countLimited(byAddress, byUser))} failed`,
+      start: byAddress.span.start,
+      end: byUser.start,
+    },
+    { row: 'result', text: `auth first: ${formatNumber(byUser.growth('hurt'))} failed`, ...byUser.span },
   ],
 }

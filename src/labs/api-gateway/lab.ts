@@ -42,8 +42,11 @@ const lab = defineLab({
   tracks,
   metrics,
   layout: {
-    mainSettings: ({ longLived }) =>
-      longLived ? ['longLived', 'maxConnectionAge', 'backends', 'balance'] : ['balance', 'guard', 'tries', 'userRate'],
+    mainSettings({ gateOrder, longLived }) {
+      if (longLived) return ['longLived', 'maxConnectionAge', 'backends', 'balance']
+      const limitsFirst = gateOrder === 'twoWalls' || gateOrder === 'nginx'
+      return ['gateOrder', 'userRate', limitsFirst ? 'addressRate' : 'tries', 'balance', 'guard']
+    },
     overviewDiagram,
     isScene: true,
     systemHeight: 205,

@@ -162,7 +162,7 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
       ),
       onEvent([call.cancelled], { role: 'response' }, (_, run) => tellDrop(run)),
       onState(
-        { role: 'response', object: 'rejected' },
+        { key: 'hopeless', role: 'response', object: 'rejected' },
         ({ before, world }) =>
           world.stats.deadlineRejectedAt > (before.stats.deadlineRejectedAt || 0) && {
             title: 'A hopeless call was rejected.',

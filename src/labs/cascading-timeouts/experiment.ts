@@ -1,27 +1,32 @@
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
+/** Half of the requests per second that C can serve in Play. */
+const HALF_CAPACITY = 3
+
 export const experiment: Experiment<typeof params> = {
   purpose: 'A deadline tells each service when the user gives up, so that no work is wasted.',
   steps: [
     {
-      set: 'passesDeadline',
-      to: false,
-      effect: 'stop passing deadlines on',
-      watch: 'whether requests still succeed',
-      // A user who has already raised the load sees the next step's overload instead.
-      until: ({ growth, lasted, value }) => lasted >= 2000 && (growth('answered') > 0 || value('line') >= 5),
-    },
-    {
       set: 'arrivalRate',
       to: 15,
-      within: [10, 25],
-      or: ['arrivalRate', 'slowShare'],
+      // At a lower rate B has no queue, so C's own deadline is nearly right.
+      within: [15, 25],
       effect: 'send 15 requests a second',
-      watch: 'every request time out',
+      watch: 'C reject the calls that it cannot finish',
+      event: 'hopeless',
+      until: ({ growth, lasted }) => lasted >= 3000 && growth('skippedCalls') > 0 && growth('answered') > 0,
+    },
+    {
+      set: 'passesDeadline',
+      to: false,
+      isComparison: true,
+      effect: 'stop passing deadlines on',
+      watch: 'the requests time out',
       event: 'abandoned',
-      steady: 'answered',
-      until: ({ lasted, params: { service }, value }) => lasted >= 3000 && service === 'running' && value('line') >= 5,
+      // Depending on the timing, a few requests still get through.
+      until: ({ growth, lasted, params: { service }, value }) =>
+        lasted >= 6000 && service === 'running' && value('line') >= 5 && growth('wastedCalls') > 3 * growth('answered'),
     },
     {
       set: 'passesDeadline',
@@ -32,21 +37,19 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, rate }) => lasted >= 6000 && rate('answered') >= 4,
     },
   ],
-  explainMiss(_light, overload, cured) {
-    if (overload.growth('wastedCalls') === 0)
-      return 'Requests timed out, but C did not finish work for callers that had given up.'
-    const succeededMeanwhile = cured.value('answered') - cured.growth('answered') - overload.value('answered')
+  explainMiss(_overload, collapse, cured) {
+    const succeededMeanwhile = cured.value('answered') - cured.growth('answered') - collapse.value('answered')
     return (
-      succeededMeanwhile > 1 &&
+      succeededMeanwhile > Math.max(1, (HALF_CAPACITY * (cured.start - collapse.end)) / 1000) &&
       'Requests were already succeeding again, so this run does not show that the deadline helped.'
     )
   },
-  conclude: (_light, _overload, cured) =>
-    'Calls queue for longer than their timeout, so **C works only for callers that have given up**. ' +
+  conclude: (_overload, _collapse, cured) =>
+    'Calls queue for longer than their timeout, so **C spends its time on callers that give up**. ' +
     `With a shared deadline it skips those, and ${cured.rate('answered')} requests/s succeeded on average.`,
-  notes: (_light, overload, cured) => [
-    { row: 'signal', text: 'overestimated', start: overload.end },
-    { row: 'result', text: 'no success', start: overload.end },
+  notes: (_overload, collapse, cured) => [
+    { row: 'signal', text: 'overestimated', start: collapse.end },
+    { row: 'result', text: 'timeouts', start: collapse.end },
     { row: 'result', text: `${cured.rate('answered')}/s succeeded`, ...cured.span },
   ],
 }

@@ -1,3 +1,4 @@
+import { formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
@@ -6,24 +7,21 @@ export const experiment: Experiment<typeof params> = {
   steps: [
     {
       set: 'arrivalRate',
-      to: 200,
-      within: [170, 260],
-      effect: 'send 200 requests a second',
-      watch: 'whether the service keeps up',
-      // An overshoot starts the next step's storm, which a lower rate would not end.
-      until: ({ lasted, rate, value }) =>
-        lasted >= 2000 && (rate('answered') > 0.9 * rate('calls') || value('recent') < 0.1),
+      to: 400,
+      within: [330, 600],
+      effect: 'send 400 requests a second',
+      watch: 'retries turn overload into an outage',
+      until: ({ growth, lasted, value }) => lasted >= 3000 && value('recent') < 0.1 && growth('repeated') > 0,
     },
     {
-      press: 'pause',
-      or: ['arrivalRate'],
-      repeatAfter: 20_000,
-      explainMiss: ({ lasted, value }) =>
-        lasted >= 8000 && value('recent') > 0.9 && 'The service recovered from that pause.',
-      watch: 'a retry storm outlast the pause',
+      set: 'arrivalRate',
+      to: 200,
+      within: [150, 260],
+      effect: 'go back to 200 requests a second',
+      watch: 'the retry storm outlast the overload',
       event: 'storm',
-      until: ({ growth, lasted, value }) =>
-        lasted >= 7000 && value('pending') > 0 && value('recent') < 0.1 && growth('repeated') > 0,
+      // At a much lower rate the storm ends by itself, which the conclusion reports.
+      until: ({ lasted, value }) => lasted >= 4000 && (value('recent') < 0.1 || value('recent') > 0.9),
     },
     {
       set: 'late',
@@ -33,24 +31,15 @@ export const experiment: Experiment<typeof params> = {
       watch: 'the storm end',
       until: ({ value }) => value('recent') > 0.9,
     },
-    {
-      set: 'arrivalRate',
-      to: 400,
-      within: [330, 550],
-      effect: 'send 400 requests a second',
-      watch: 'the throttle shed the excess',
-      until: ({ lasted, rate, value }) => lasted >= 5000 && rate('answered') > 0.9 * value('capacity'),
-    },
   ],
-  explainMiss: (_calm, _storm, cured) =>
+  explainMiss: (_overload, _storm, cured) =>
     cured.growth('recent') <= 0.5 &&
     'The retry storm was already ending, so this run does not show that the throttle ended it.',
-  conclude: (_calm, _storm, _cured, overload) =>
-    'It can do either. **Retries amplify** a failure, because they add load: they kept the service down. ' +
-    `**A throttle stabilizes**, because it removes load: ${overload.rate('answered')} requests/s succeeded.`,
-  notes: (_calm, storm, _cured, overload) => [
-    { row: 'response', text: 'retry storm', start: storm.end },
-    { row: 'response', text: 'excess throttled', ...overload.span },
-    { row: 'result', text: `${overload.rate('answered')}/s served`, ...overload.span },
+  conclude: (_overload, _storm, { end, start }) =>
+    'Either. **Retries add load, so they amplify**: the outage outlasted the overload. ' +
+    `**A throttle removes load, so it stabilizes**: the service recovered in ${formatRoundedDuration(end - start)}.`,
+  notes: (overload, _storm, { end, start }) => [
+    { row: 'response', text: 'retry storm', start: overload.end, end: start },
+    { row: 'result', text: `recovered in ${formatRoundedDuration(end - start)}`, start, end },
   ],
 }

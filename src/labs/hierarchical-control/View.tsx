@@ -10,7 +10,7 @@ import { Total } from '../../view/Total.tsx'
 import { Gauge } from '../../view/touch/Gauge.tsx'
 import { Grip } from '../../view/touch/Grip.tsx'
 import { Options } from '../../view/touch/Options.tsx'
-import { type BudgetParams, params as definitions } from './params.ts'
+import { type BudgetParams, params as definitions, type QuotaStrategy } from './params.ts'
 import { Cell, formatRate } from './view/Cell.tsx'
 import type { AllocationData, CellAllocation } from './view/data.ts'
 import { arrangeCells, type CellLayout } from './view/layout.ts'
@@ -48,7 +48,7 @@ export default function View({ compact, compared, data, onSet, params, playing, 
         <Total>
           <span data-hint="Compared with an ideal global limiter">{formatQuantity(served, 'share')} served</span>
         </Total>{' '}
-        <span>{formatCount(Math.round(messages), 'messages')}/s</span>
+        <span>{formatCount(messages, 'messages')}/s</span>
       </>
     ),
   }))
@@ -58,7 +58,7 @@ export default function View({ compact, compared, data, onSet, params, playing, 
       <Options param="alone" label={definitions.alone.label} options={fallbacks} current={alone} />
     </>
   ) : (
-    <StrategyRow strategies={strategies} current={way} onChoose={(key) => onSet('way', key)} />
+    !compared && <StrategyRow strategies={strategies} current={way} onChoose={(key) => onSet('way', key)} />
   )
   return (
     <Scene className="hierarchy-frame" summary={cells.map(describeCell).join(' ')} controls={controls}>
@@ -83,11 +83,28 @@ export default function View({ compact, compared, data, onSet, params, playing, 
                 )}
               </Cell>
             ))}
+            <Decisions layout={layout} way={way} />
             <Database layout={layout} load={load} budget={budget} />
           </>
         )
       }}
     </Scene>
+  )
+}
+
+/** What each cell decides by itself. The parent's label says what is decided for all of them. */
+function Decisions({
+  layout: { database, isNarrow, size, width },
+  way,
+}: {
+  readonly layout: CellLayout
+  readonly way: QuotaStrategy
+}) {
+  const own = isNarrow ? 'admit requests' : 'each cell admits its requests'
+  return (
+    <Place box={[0, database - 2, (width - size) / 2 - 10]} className="hierarchy-decision">
+      <b className="scene-name">Local:</b> {way === 'central' ? 'nothing' : own}
+    </Place>
   )
 }
 

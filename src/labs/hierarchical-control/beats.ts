@@ -1,4 +1,4 @@
-import { pluralize } from '../../base/units.ts'
+import { formatCount, pluralize } from '../../base/units.ts'
 import {
   createBeatRules,
   describeTotal,
@@ -12,6 +12,7 @@ import type { LeaseFallback } from '../../engines/leasing-budget.ts'
 import { type BudgetCondition, formatRequestRate, perSecond } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type BudgetWorld, CELL_COUNT, cellArrivalRate } from './model/index.ts'
+import { countMessages } from './model/messages.ts'
 import type { params } from './params.ts'
 
 type Run = Instant<typeof params, BudgetWorld>
@@ -43,6 +44,12 @@ const SERVING_WORDING: Wording = {
   title: 'Every cell serves its requests.',
   text: '**Every cell serves its requests**, within the database’s budget.',
 }
+
+const tellServing = (run: Run, decision: string): Wording =>
+  withLosses(run, {
+    title: SERVING_WORDING.title,
+    text: `${decision}, at ${formatCount(countMessages(run.params, run.params.way), 'messages')}/s.`,
+  })
 
 const tellRejections = (run: Run, detail: string): Wording =>
   withLosses(
@@ -80,10 +87,10 @@ const outcomes: Outcomes<typeof params, BudgetWorld, BudgetCondition> = {
   leased: ({ hotspot, isShort }, run) =>
     isShort
       ? tellRejections(run, `the quota of cell ${hotspot} is **below its demand**`)
-      : withLosses(run, SERVING_WORDING),
+      : tellServing(run, '**Each cell admits its own requests** within its quota'),
   staticQuota: ({ fits }, run) =>
     fits ? withLosses(run, SERVING_WORDING) : tellRejections(run, 'the hotspot **exceeds its static quota**'),
-  central: (_, run) => withLosses(run, SERVING_WORDING),
+  central: (_, run) => tellServing(run, '**The parent admits each request**'),
   rejecting: ({ cell }, run) => tellRejections(run, `cell ${cell} **rejected requests** moments ago`),
   rejectedCentrally: ({ reached }, run) =>
     tellRejections(

@@ -1,5 +1,6 @@
 import { formatCount, formatNumber } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
+import { countMessages } from './model/messages.ts'
 import type { params } from './params.ts'
 
 /** How many more requests per second leases served than static quotas. */
@@ -30,7 +31,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'way',
       to: 'handed',
       effect: 'lease quotas to the cells',
-      watch: 'the messages fall',
+      watch: 'each cell decide by itself',
       until: ({ growth, lasted }) => lasted >= 3000 && growth('reports') > 0,
     },
   ],
@@ -46,9 +47,9 @@ export const experiment: Experiment<typeof params> = {
       'Leases saved no messages: they asked the parent at least as often as central control did.'
     )
   },
-  conclude: (hotspot) =>
-    '**The parent divides the limit**, and **each cell admits its own requests**. ' +
-    `That served ${formatNumber(gainOf(hotspot))} more requests/s than static quotas, ` +
-    'with fewer messages than central control.',
+  conclude: (_hotspot, _central, { params: values }) =>
+    '**Divide the budget globally, and admit each request locally.** ' +
+    `Quotas followed the hotspot with ${formatCount(countMessages(values, 'handed'), 'messages')}/s, ` +
+    `whereas asking the parent about every request takes ${formatNumber(countMessages(values, 'central'))}.`,
   notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

@@ -7,7 +7,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, BudgetWorld> = {
   timeline,
-  metrics: ['missed', 'messages'],
+  metrics: ['missed', 'served'],
   sendOne: { act: 'sendOne', noun: 'message', stops: ({ stops }) => stops },
   off: ({ way }) =>
     way === 'own'

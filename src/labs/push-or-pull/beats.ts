@@ -126,7 +126,7 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
       ),
       onEvent(
         [watch.repairs],
-        { key: 'reconciled', after: 'behind', role: 'response' },
+        { after: 'behind', role: 'response' },
         (_, run) =>
           run.params.way === 'watch' && {
             title: 'An agent caught up.',
@@ -139,7 +139,7 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
       ),
       onEvent(
         [reconcile.pollDiffers],
-        { after: 'behind', role: 'response' },
+        { key: 'polled', after: 'behind', role: 'response' },
         (_, run) =>
           run.params.way === 'pull' &&
           !run.world.controllerDown && {

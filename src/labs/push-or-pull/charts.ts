@@ -55,7 +55,7 @@ const resultRows: Readonly<Record<Strategy, readonly [probe: string, title: stri
   watch: ['wrongWatch', 'Watch'],
 }
 
-function resultRow(strategy: Strategy, selected: Strategy): RowDeclaration<typeof params> {
+function resultRow(strategy: Strategy, selected: readonly Strategy[]): RowDeclaration<typeof params> {
   const [probe, title] = resultRows[strategy]
   return {
     key: 'wrong',
@@ -63,7 +63,7 @@ function resultRow(strategy: Strategy, selected: Strategy): RowDeclaration<typeo
     title,
     unit: '',
     series: [series(probe, 'agents out of sync, now', 'caution')],
-    shownWhen: ({ way }) => way === selected,
+    shownWhen: ({ way }) => selected.includes(way),
   }
 }
 
@@ -74,20 +74,15 @@ export const timeline: TimelineRows<typeof params> = {
       key: 'repairLanes',
       isMain: true,
       describeRule: ({ pullEvery }) => `(pull every ${formatDuration(pullEvery)}, push on a change)`,
+      shownWhen: ({ way }) => way === 'push' || way === 'pull',
     },
+    { key: 'ackRepairLanes', isMain: true, shownWhen: ({ way }) => way === 'ack' },
+    { key: 'watchRepairLanes', isMain: true, shownWhen: ({ way }) => way === 'watch' },
   ],
   // The selected strategy comes first, because a comparison or a small screen keeps that row.
   result: [
-    ...strategies.map((strategy) => resultRow(strategy, strategy)),
-    resultRow('pull', 'push'),
-    resultRow('push', 'pull'),
-    {
-      key: 'wrong',
-      id: 'wrongPush',
-      title: 'Out of sync with',
-      unit: '',
-      series: [series('wrongPush', 'push', 'caution'), series('wrongPull', 'pull', 'solid')],
-      shownWhen: ({ way }) => way !== 'push' && way !== 'pull',
-    },
+    ...strategies.map((strategy) => resultRow(strategy, [strategy])),
+    resultRow('pull', ['push']),
+    resultRow('push', ['pull', 'ack', 'watch']),
   ],
 }

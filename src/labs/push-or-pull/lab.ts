@@ -46,7 +46,7 @@ export const pushOrPull = defineLab({
       return ['way', 'resyncEvery', 'spread']
     },
     overviewDiagram: ({ way }) => (way === 'pull' ? 'reconcile' : way),
-    systemHeight: 250,
+    systemHeight: 220,
     isScene: true,
     statusOnly: ['controller'],
   },

@@ -127,7 +127,7 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
           },
       ),
       onState(
-        { role: 'harm', object: 'database', row: 'response' },
+        { key: 'herd', role: 'harm', object: 'database', row: 'response' },
         (run) =>
           run.world.queries.used > run.params.cores && {
             title: 'The database was overloaded.',
@@ -137,7 +137,7 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
               `${formatCount(run.params.cores, 'CPU cores')}, so each takes longer.`,
           },
       ),
-      onEvent([read.waits], { role: 'response', object: 'waiting' }, (_, run) => ({
+      onEvent([read.waits], { key: 'coalesced', role: 'response', object: 'waiting' }, (_, run) => ({
         title: 'Readers shared a query.',
         text:
           run.params.scope === 'process'
@@ -177,18 +177,14 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
               'New readers get the value at once, until it expires again.',
           },
       ),
-      onEvent(
-        [refresh.repeats],
-        { key: 'duplicated', role: 'harm', object: 'database', row: 'response' },
-        (_, run) => ({
-          title: 'The same query ran twice.',
-          text:
-            'Another reader started **the same query**, although one is enough. ' +
-            (run.params.scope === 'process'
-              ? 'Readers share a query only if they are on the same server.'
-              : 'That is needless work for the database.'),
-        }),
-      ),
+      onEvent([refresh.repeats], { role: 'harm', object: 'database', row: 'response' }, (_, run) => ({
+        title: 'The same query ran twice.',
+        text:
+          'Another reader started **the same query**, although one is enough. ' +
+          (run.params.scope === 'process'
+            ? 'Readers share a query only if they are on the same server.'
+            : 'That is needless work for the database.'),
+      })),
       onEvent([entry.replaces], { role: 'response' }, () => ({
         title: 'Readers got a stale value.',
         text:

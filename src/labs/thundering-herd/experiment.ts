@@ -1,47 +1,62 @@
-import { formatCount, formatNumber } from '../../base/units.ts'
-import type { Experiment } from '../../contract/experiment.ts'
+import { formatCount, formatNumber, pluralize } from '../../base/units.ts'
+import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
-const describeQueries = (count: number): string => (count === 1 ? '1 query' : `${formatNumber(count)} queries`)
+type Seen = Observation<typeof params>
+
+/** A stampede's queries start before its step's first sample, so they are counted from the end of the step before. */
+const countDuplicates = (before: Seen, stampede: Seen): number =>
+  stampede.value('duplicates') - before.value('duplicates')
+
+const describeDuplicates = (count: number): string =>
+  `${formatNumber(count)} duplicate ${pluralize(count, 'query', 'queries')}`
+
+const isRefilled = ({ lasted, value }: Seen): boolean => lasted >= 1000 && value('running') + value('waiting') === 0
 
 export const experiment: Experiment<typeof params> = {
   purpose: 'Coalescing lets one request refill a cache, so that the rest need no database query.',
   steps: [
     {
-      set: 'clients',
-      to: 5000,
-      within: [2000, 20000],
-      or: ['faults', 'clients', 'stampede'],
-      effect: 'use 5,000 clients',
-      watch: 'the servers refresh at once',
-      event: 'duplicated',
-      until: ({ growth, lasted }) => lasted >= 2500 && growth('duplicates') >= 10,
+      set: 'scope',
+      to: 'none',
+      effect: 'turn coalescing off',
+      watch: 'the cache cope while its value is fresh',
+      until: ({ lasted }) => lasted >= 1000,
+    },
+    {
+      press: 'stampede',
+      effect: 'expire the key as everyone reads it',
+      watch: 'every reader query the database',
+      event: 'herd',
+      until: isRefilled,
     },
     {
       set: 'scope',
       to: 'shared',
       isComparison: true,
       effect: 'share one lock among servers',
-      watch: 'the duplicates stop',
-      steady: 'duplicates',
-      until: ({ growth, lasted }) => lasted >= 3000 && growth('queries') > 0,
+      watch: 'a refresh take the lock',
+      until: ({ growth, value }) => growth('queries') > 0 && value('running') === 0,
+    },
+    {
+      press: 'stampede',
+      effect: 'expire the key as everyone reads it',
+      watch: 'one reader query while the rest wait',
+      event: 'coalesced',
+      until: isRefilled,
     },
   ],
-  explainMiss: (_herd, _locked, { growth }) =>
-    growth('without.failed') > 0 &&
-    `The shared lock stopped the duplicate queries, but not every reader was served: ` +
-      `${formatCount(growth('without.failed'), 'reads')} failed.`,
-  conclude: (_herd, locked) =>
-    '**One request should recompute it**, while the others get the cached value or wait for the new one. ' +
-    `With a shared lock, ${formatCount(locked.growth('served'), 'reads')} ` +
-    `needed ${describeQueries(locked.growth('queries'))}.`,
-  notes: (_herd, locked, whole) => [
-    {
-      row: 'response',
-      text: `${formatNumber(whole.growth('duplicates'))} duplicates`,
-      start: whole.start,
-      end: locked.span.start,
-    },
-    { row: 'response', text: `${formatNumber(locked.growth('duplicates'))} duplicates`, ...locked.span },
+  explainMiss(off, herd, locked, calm) {
+    if (countDuplicates(off, herd) === 0) return 'No two readers ran the same query, so there was no herd to stop.'
+    const failed = calm.value('failed') - locked.value('failed')
+    if (failed > 0) return `With the shared lock, not every reader was served: ${formatCount(failed, 'reads')} failed.`
+    return countDuplicates(locked, calm) > 0 && 'Readers ran the same query even with the shared lock.'
+  },
+  conclude: (off, herd) =>
+    '**Only one reader should recompute it, and the others wait for its result.** Without coalescing, ' +
+    `the stampede sent ${describeDuplicates(countDuplicates(off, herd))}; with a shared lock, none.`,
+  notes: (off, herd, locked, calm) => [
+    { row: 'response', text: formatCount(countDuplicates(off, herd), 'duplicates'), ...herd.span },
+    { row: 'response', text: formatCount(countDuplicates(locked, calm), 'duplicates'), ...calm.span },
   ],
 }

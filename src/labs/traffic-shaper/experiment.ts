@@ -28,7 +28,8 @@ export const experiment: Experiment<typeof params> = {
       isComparison: true,
       effect: 'give voice priority',
       watch: 'the calls recover',
-      until: ({ lasted, value }) => lasted >= 1000 && value('callP99') < 20,
+      // The percentile covers a second, so it still falls after the queue has drained.
+      until: ({ lasted, value }) => lasted >= 2500 && value('callP99') < 20,
     },
   ],
   conclude: (_, fifo, priority) =>

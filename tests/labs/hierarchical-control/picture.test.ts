@@ -68,3 +68,12 @@ test('the caption does not blame a hotspot that admits its excess as a burst', (
   }
   expect(bursts).toBeGreaterThan(0)
 })
+
+test('the cards give the messages that the strategies send at the present load', () => {
+  const run = startRun(lab, withSettings(presetScenario(lab, 'play'), { crowd: 6 }))
+  run.advance({ time: 20_000, event: Infinity })
+  const [leased, fixed, central] = lab.views[0].read(run.world, run.params, run.now).results
+  expect([leased.messages, fixed.messages, central.messages]).toEqual([8, 0, 540])
+  expect((2 * run.world.reports) / 20).toBeCloseTo(leased.messages, 0)
+  expect((2 * run.world.calls) / 20 / central.messages).toBeCloseTo(1, 1)
+})

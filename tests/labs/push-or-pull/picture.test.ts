@@ -8,9 +8,20 @@ const read = ({ now, params, world }: ReturnType<typeof play>) =>
   lab.views![0]!.read(world, params, now) as FleetViewData
 
 test('the commands drawn as lost are those of the agents that stay out of sync', () => {
-  const { messages, summaries } = read(play(1000, { agents: 20, loss: 0.4, lifetime: 0 }, [{ at: 100, do: 'more' }]))
-  expect(summaries[0]!.signs).toMatch(/ox|xo/)
-  expect(messages.map(({ isLost }) => (isLost ? 'x' : 'o')).join('')).toBe(summaries[0]!.signs)
+  const { messages, summary } = read(play(1000, { agents: 20, loss: 0.4, lifetime: 0 }, [{ at: 100, do: 'more' }]))
+  expect(summary.signs).toMatch(/ox|xo/)
+  expect(messages.map(({ isLost }) => (isLost ? 'x' : 'o')).join('')).toBe(summary.signs)
+})
+
+test.each([
+  ['pull', 'push'],
+  ['watch', 'push'],
+  ['push', 'pull'],
+] as const)('%s is drawn beside %s, and only push leaves dead workers for good', (way, other) => {
+  const fleet = read(play(20_000, { agents: 20, changes: 0, loss: 0, lifetime: 20_000, way }))
+  expect(fleet.beside.way).toBe(other)
+  for (const { summary, way: drawn } of [fleet, fleet.beside])
+    expect(summary.signs.includes('x')).toBe(drawn === 'push')
 })
 
 test('a partition cuts half of the links that stand for a large fleet', () => {

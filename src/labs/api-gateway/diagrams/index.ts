@@ -17,14 +17,20 @@ const overLabel = (values: GatewayParams, phase: LimitPhase) =>
 const rateNote = (world: GatewayWorld, read: (counts: GatewayCounters) => number): string =>
   formatQuantity(Math.round(recentRate(world, read)), '/s')
 
-const filterRates = (world: GatewayWorld): Highlight => ({
-  current: [],
-  notes: {
-    request: rateNote(world, ({ arrived }) => arrived),
-    limited: rateNote(world, ({ responses }) => responses.limited),
-    passed: rateNote(world, ({ firstAttempts }) => firstAttempts),
-  },
-})
+/** A request that passes every filter can still fail. While most do, the path to the backends is no success. */
+function filterRates(world: GatewayWorld): Highlight {
+  const failing = ({ stopped }: GatewayCounters): number => stopped.balancer + stopped.backend
+  const isFailing = recentRate(world, failing) > recentRate(world, ({ responses }) => responses.ok)
+  return {
+    current: [],
+    notes: {
+      request: rateNote(world, ({ arrived }) => arrived),
+      limited: rateNote(world, ({ responses }) => responses.limited),
+      passed: isFailing ? `${rateNote(world, failing)} fail` : rateNote(world, ({ firstAttempts }) => firstAttempts),
+    },
+    ...(isFailing && { troubled: { passed: 'failed' } }),
+  }
+}
 
 const attemptRates = (world: GatewayWorld): Highlight => ({
   current: [],
@@ -49,19 +55,27 @@ function backendStates(world: GatewayWorld, values: GatewayParams, now: Millis):
 export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
   {
     key: 'gates',
-    governs: { userRate: ['afterPassed', 'afterRefused'] },
+    governs: {
+      gateOrder: ['beforeSkipped', 'beforeAsked', 'afterSkipped', 'afterAsked'],
+      addressRate: ['beforeSkipped', 'beforePassed', 'beforeRefused'],
+      userRate: ['afterPassed', 'afterRefused'],
+    },
     tab: 'Filter chain',
     highlight: filterRates,
     describeMove: describeFilter,
     labels: (values) => ({ beforeRefused: overLabel(values, 'before'), afterRefused: overLabel(values, 'after') }),
-    omits: (values, taken) =>
-      phases.flatMap((phase) => {
-        const unused = limitsInPhase(values, phase).length > 0 ? ['Skipped'] : ['Asked', 'Passed', 'Refused']
-        return unlessTaken(
-          unused.map((edge) => phase + edge),
-          taken,
-        )
-      }),
+    omits: ({ badTokens, forgedRate, noScope }, taken, inStep) =>
+      inStep || badTokens + forgedRate + noScope > 0
+        ? []
+        : unlessTaken(['invalid', 'audience', 'overloaded', 'noScope'], taken),
+    // Only the present order is drawn, but the log and the stories keep what happened under an earlier one.
+    unselected: (values) =>
+      phases.flatMap((phase) =>
+        (limitsInPhase(values, phase).length > 0 ? ['Skipped'] : ['Asked', 'Passed', 'Refused']).map(
+          (edge) => phase + edge,
+        ),
+      ),
+    isUnlogged: () => false,
   },
   {
     key: 'tries',

@@ -91,11 +91,20 @@ const main = {
     },
   ),
   gateOrder: choice('twoWalls', 'Filter order', 'Which rate limits run before and after authentication.', {
-    twoWalls: ['Before and after auth', 'IP limit, then token and scope checks, then user and global limits.'],
-    nginx: ['NGINX', 'IP and global limits, then token and scope checks. There is no per-user limit.'],
-    kong: ['Kong', 'Token and scope checks, then a single per-user limit.'],
-    envoy: ['Envoy Gateway', 'Token and scope checks, then IP, user and global limits, each charged in turn.'],
-    together: ['Atomic limits', 'Token and scope checks, then all limits, which are charged only if all pass.'],
+    twoWalls: ['IP limit, auth, user limit', 'IP limit, then token and scope checks, then user and global limits.'],
+    nginx: [
+      'Limits, then auth (NGINX)',
+      'IP and global limits, then token and scope checks. There is no per-user limit.',
+    ],
+    kong: ['Auth, then user limit (Kong)', 'Token and scope checks, then a single per-user limit.'],
+    envoy: [
+      'Auth, then all limits (Envoy)',
+      'Token and scope checks, then IP, user and global limits, each charged in turn.',
+    ],
+    together: [
+      'Auth, then atomic limits',
+      'Token and scope checks, then all limits, which are charged only if all pass.',
+    ],
   }),
   addressRate: rateOf('address', 0, 'IP limit'),
   addressBurst: burstOf('address', 100, 'IP burst'),

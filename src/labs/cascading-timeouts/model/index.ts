@@ -19,6 +19,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { type ChainParams, selectedServiceIndex } from '../params/index.ts'
 import { DISCARDED, MESSAGE, recordMessage, recordResponse } from './activity.ts'
 import { Callers } from './callers.ts'
+import { inheritJourney, recordJourney } from './journey.ts'
 import { addRollingValue, readRollingPercentile } from './rolling-percentile.ts'
 import {
   traceCallAbandoned,
@@ -99,6 +100,7 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
   onOrphan(world, row, ctx) {
     const { calls } = world.requests
     traceCallAbandoned(world, row, ctx)
+    if (isC(world, row)) recordJourney(world, row, ctx.now)
     chain.handleOrphan(world, row, ctx.now)
     if (!isWatched(world, row, ctx)) return
     const isQueued = calls.phase[row] === QUEUED
@@ -124,6 +126,7 @@ const chain = new Callers<ChainWorld, ChainContext>(kit, {
         calls.attempt[row]!,
       )
     traceCallSent(world, row, service, deadline, ctx)
+    inheritJourney(world, row, deadline, ctx.now)
   },
   onRetryStep({ requests: { calls } }, caller, edge, ctx) {
     const { depth, hop } = ctx.params
@@ -213,6 +216,7 @@ function handleLeave(world: ChainWorld, row: number, phase: Phase, outcome: Outc
   if (exit) ctx.recordPart(call[exit], number, exit === 'forNobody' ? now - begunAt : age(world, row, ctx), left)
   trackExit(world, row, outcome, ctx, exit ? call[exit] : undefined)
   if (!isC(world, row)) return
+  recordJourney(world, row, now, outcome)
   const worker = calls.worker[row]!
   if (worker >= 0) world.workerCalls[worker] = 0
   if (phase === QUEUED || begunAt === 0) return

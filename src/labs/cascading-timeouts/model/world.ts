@@ -46,6 +46,23 @@ export interface TraceSpan {
   readonly why: Partial<Record<'sent' | 'begun' | 'left' | 'ended', MessageRef>>
 }
 
+/** Where one request's time went, from the user to C. */
+export interface Journey {
+  /** When its call at C ended or was abandoned. */
+  readonly at: Millis
+  readonly result: 'inTime' | 'late' | 'rejected'
+  /** The time at A, in its queue and in earlier attempts, and the time from there to C's queue. */
+  readonly atFirst: Millis
+  readonly between: Millis
+  readonly queued: Millis
+  /** All of C's work, even if it was cancelled, or 0 if C never started. */
+  readonly work: Millis
+  /** The request's age at the first timeout along its chain. */
+  readonly timeoutAt: Millis
+  /** The service whose timeout that is, or `USER`. */
+  readonly givesUpFirst: number
+}
+
 /** Latency threshold for the tail latency challenge. */
 export const SLOW_THRESHOLD: Millis = 230
 
@@ -102,7 +119,14 @@ export function createWorld(params: ChainParams, now: Millis) {
       worker: new Int32Array(),
       /** Number of the originating user request. */
       request: new Int32Array(),
+      /** When the user sent that request, and when A sent the attempt that led to this call. */
+      requestedAt: new Float64Array(),
+      leftFirstAt: new Float64Array(),
+      /** The earliest timeout up the chain, and the service that it belongs to. */
+      givesUpAt: new Float64Array(),
+      givesUpFirst: new Int32Array(),
     }),
+    journey: undefined as Journey | undefined,
     /** Durations of successful calls, per service. */
     times: Array.from({ length: params.depth }, () => createRollingPercentile(ESTIMATE_WINDOW)),
     trace: { wanted: true, user: 0, endedAt: 0, open: 0, calls: 0, spans: [] as TraceSpan[] },

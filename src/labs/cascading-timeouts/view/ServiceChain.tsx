@@ -1,5 +1,5 @@
 import { AlarmClock } from 'lucide-react'
-import { formatCount, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatNumber, type Millis } from '../../../base/units.ts'
 import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { Clients } from '../../../view/scene/Clients.tsx'
@@ -15,6 +15,7 @@ import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
 import { type ChainParams, params as declared } from '../params/index.ts'
 import type { ChainViewData, Hop } from './chain.ts'
+import { JourneyBar, measureJourney } from './JourneyBar.tsx'
 import { countBusy, countQueued, LastService, useShowsCallCounts } from './LastService.tsx'
 import { arrangeChain, type ChainLayout } from './layout.ts'
 import { TimeBudget } from './TimeBudget.tsx'
@@ -33,9 +34,16 @@ const deadlineChecks = Object.fromEntries(
   Object.entries(declared.begins.options).map(([value, { label }]) => [value, label]),
 )
 
+/** The bar grows in steps of half a timeout, so that its scale does not change with every request. */
+function findJourneySpan(timeout: Millis, ...runs: readonly ChainViewData[]): Millis {
+  const longest = Math.max(timeout, ...runs.map(({ journey }) => (journey ? measureJourney(journey) : 0)))
+  return (Math.ceil((2 * longest) / timeout) * timeout) / 2
+}
+
 /** Draws the users, the services that run a timer for each call that they wait for, and C with its queue and workers. */
 export function ServiceChain({ compact, compared, data, params, speed }: LabViewProps) {
   const chain = data as ChainViewData
+  const other = (compared ?? chain) as ChainViewData
   const values = params as ChainParams
   const { arrivalRate, begins, callTimeout, rules, timeouts } = values
   const { hops, now } = chain
@@ -48,12 +56,20 @@ export function ServiceChain({ compact, compared, data, params, speed }: LabView
     `Its queue holds ${formatCount(countQueued(last), 'calls')}, ${formatNumber(last.abandoned)} of them abandoned.`
   const controls = (
     <>
-      {showsBudget && (
+      {!compact && !chain.isFailing && (
+        <JourneyBar
+          journey={chain.journey}
+          depth={values.depth}
+          sharesDeadline={chain.sharesDeadline}
+          span={findJourneySpan(callTimeout, chain, other)}
+        />
+      )}
+      {compact && showsBudget && (
         <TimeBudget
           wait={chain.longestWait}
           work={chain.workAtC}
           timeout={callTimeout}
-          scale={Math.max(chain.budgetSpan, ((compared ?? chain) as ChainViewData).budgetSpan)}
+          scale={Math.max(chain.budgetSpan, other.budgetSpan)}
           queuesUpstream={chain.hops.slice(0, -1).some((hop) => countQueued(hop) > 0)}
           rejectsLate={begins === 'canFinish' && last.wasted === 0}
         />

@@ -11,12 +11,13 @@ import {
 import { serviceName } from '../../../kits/requests/worst-case.ts'
 import { activityKind, DISCARDED, isDrawn, MESSAGE } from '../model/activity.ts'
 import { measureWastedWork } from '../model/wasted-work.ts'
-import { type ChainWorld, FAILING_ERROR_RATE } from '../model/world.ts'
+import { type ChainWorld, FAILING_ERROR_RATE, type Journey } from '../model/world.ts'
 import type { ChainParams } from '../params/index.ts'
 import { probes } from '../probes.ts'
 
 /** A caller with more outgoing calls shows an even sample of their timers. */
 const MAX_TIMERS = 9
+const MAX_JOURNEY_AGE: Millis = 5000
 
 /** The calls at one service. */
 export interface ServiceLoad {
@@ -76,6 +77,10 @@ function findStart({ changedAt, requests: { calls } }: ChainWorld, params: Chain
   return Math.min(calls.sentAt[row]!, Math.max(changedAt, calls.deadline[row]! - timeout))
 }
 
+/** Returns the sampled request, unless requests have since been failing without reaching C. */
+const readJourney = ({ journey, stats }: ChainWorld): Journey | undefined =>
+  journey && !(stats.failedAt > journey.at + MAX_JOURNEY_AGE) ? { ...journey } : undefined
+
 export type Hop = ChainViewData['hops'][number]
 export type ChainViewData = ReturnType<typeof readChain>
 
@@ -129,6 +134,8 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     workAtC: longestWork,
     /** The time that the bar of wait and work needs. */
     budgetSpan: Math.max(2 * params.callTimeout, longestWait + longestWork),
+    journey: readJourney(world),
+    sharesDeadline: world.rules.passesDeadline,
     served: { ...served },
     rejectedAtC: services.rejected[last]!,
     isFailing: params.errorShare >= FAILING_ERROR_RATE,

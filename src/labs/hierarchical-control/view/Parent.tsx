@@ -40,9 +40,9 @@ export function Parent({ allocation: { cells, now }, layout, place, settings, sp
   const { budget, reportEvery, way } = settings
   const isDown = cells.every(({ isConnected }) => !isConnected)
   const role = {
-    handed: `${isNarrow ? 'leases' : 'leases quotas'} every ${formatDuration(reportEvery)}`,
-    own: isNarrow ? 'sets quotas' : 'sets static quotas',
-    central: isNarrow ? 'checks requests' : 'checks every request',
+    handed: isNarrow ? 'divides budget' : `parent divides the budget every ${formatDuration(reportEvery)}`,
+    own: isNarrow ? 'fixed quotas' : 'parent divides the budget once',
+    central: isNarrow ? 'admits requests' : 'parent admits each request',
   }
   const port: Point = [width / 2, parent + size / 2]
   return (
@@ -74,12 +74,18 @@ export function Parent({ allocation: { cells, now }, layout, place, settings, sp
           </div>
         )
       })}
+      <Place
+        box={[0, parent - 12, (width - size) / 2 - 8]}
+        className="hierarchy-decision"
+        tone={isDown ? 'failed' : undefined}
+      >
+        <b className="scene-name">Global:</b> {isDown ? 'parent is down' : role[way]}
+      </Place>
       <Node
         at={[width / 2, parent]}
         size={size}
         name="Parent"
-        label="left"
-        note={isDown ? 'is down' : role[way]}
+        label="none"
         state={isDown ? 'down' : undefined}
         object="parent"
         press={isDown ? { act: 'heal', label: 'Restore' } : { act: 'cutAll', label: 'Stop' }}

@@ -3,8 +3,9 @@ import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { type BudgetWorld, CELL_COUNT, cellArrivalRate, type Report } from '../model/index.ts'
+import { countMessages } from '../model/messages.ts'
 import type { BudgetParams, params, QuotaStrategy } from '../params.ts'
-import { messageRate, servedRatio } from '../probes.ts'
+import { servedRatio } from '../probes.ts'
 
 const strategies: readonly QuotaStrategy[] = ['handed', 'own', 'central']
 
@@ -78,7 +79,7 @@ const read = (world: BudgetWorld, values: BudgetParams, now: Millis): Allocation
   results: strategies.map((strategy) => ({
     strategy,
     served: servedRatio(world, strategy),
-    messages: messageRate(world, strategy, now),
+    messages: countMessages(values, strategy),
   })),
 })
 

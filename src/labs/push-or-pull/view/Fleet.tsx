@@ -1,17 +1,15 @@
-import { Check, Eye } from 'lucide-react'
 import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
-import { Link } from '../../../view/scene/Link.tsx'
-import { type Message, Messages } from '../../../view/scene/Messages.tsx'
-import { Chip, Node } from '../../../view/scene/Node.tsx'
+import type { Tone } from '../../../machine/part.ts'
+import { Node } from '../../../view/scene/Node.tsx'
 import { Place, type SceneSize } from '../../../view/scene/Scene.tsx'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
-import { strategies } from '../model/world.ts'
 import type { FleetParams } from '../params.ts'
 import { Agents, tones, Workers } from './Agents.tsx'
 import type { FleetViewData, StrategySummary } from './data.ts'
-import { arrangeFleet, type Wire } from './layout.ts'
+import { arrangeFleet } from './layout.ts'
+import { Network } from './Network.tsx'
 
-interface FleetProps {
+export interface FleetProps {
   readonly fleet: FleetViewData
   readonly settings: FleetParams
   readonly scene: SceneSize
@@ -38,6 +36,9 @@ const describeTraffic = ({ disconnected }: FleetViewData, { agents, pullEvery, w
 export const describeSync = ({ outOfSync }: StrategySummary): string =>
   outOfSync === 0 ? 'all in sync' : `${formatNumber(outOfSync)} out of sync`
 
+export const syncTone = ({ outOfSync, signs }: StrategySummary): Tone =>
+  outOfSync === 0 ? 'fine' : signs.includes('x') ? 'failed' : 'caution'
+
 function describeRepair({ pullEvery, resyncEvery, way }: FleetParams, hasLastingDrift: boolean): string {
   if (way === 'pull') return `repair every ${formatDuration(pullEvery)}`
   if (way !== 'watch') return hasLastingDrift ? 'undetected' : ''
@@ -46,18 +47,17 @@ function describeRepair({ pullEvery, resyncEvery, way }: FleetParams, hasLasting
 
 /** Draws the controller, its messages and the agents under the selected strategy. */
 export function Fleet({ fleet, scene, settings, speed }: FleetProps) {
-  const { desiredWorkers, isDown, links, summaries, workers } = fleet
+  const { desiredWorkers, isDown, links, now, summary, workers } = fleet
   const { loss, way } = settings
-  const summary = summaries[strategies.indexOf(way)]!
-  const { outOfSync, signs } = summary
+  const { signs } = summary
   const hasLastingDrift = signs.includes('x')
-  const tone = outOfSync === 0 ? 'fine' : hasLastingDrift ? 'failed' : 'caution'
+  const tone = syncTone(summary)
   const { agents, controller, nodes, size, wires } = arrangeFleet(scene, signs.length, links.length)
   const isSmall = nodes.length > 0
   const side = scene.isNarrow ? scene.width * 0.21 : 150
   return (
     <>
-      <Network fleet={fleet} settings={settings} wires={wires} speed={speed} />
+      <Network delivery={fleet} latency={settings.latency} now={now} wires={wires} speed={speed} />
       <Place
         box={isSmall ? [scene.width - side, 0, side, scene.height] : [0, 4, agents[0] - 4, agents[3]]}
         className={isSmall ? 'fleet-side' : 'fleet-network'}
@@ -109,47 +109,6 @@ export function Fleet({ fleet, scene, settings, speed }: FleetProps) {
           </ServiceBox>
         </Place>
       )}
-    </>
-  )
-}
-
-/** The links and their messages. Only a watch keeps its connection open. */
-function Network({
-  fleet,
-  settings: { latency, way },
-  speed,
-  wires,
-}: Omit<FleetProps, 'scene'> & { readonly wires: readonly Wire[] }) {
-  const { links, now } = fleet
-  const upward = way === 'ack' ? <Chip icon={Check} tone="fine" /> : <Chip icon={Eye} tone="idle" />
-  const messages = fleet.messages.map(({ link, workers, ...message }): Message => {
-    const { from, to } = wires[link]!
-    const timed = { ...message, arrivesAt: message.sentAt + latency }
-    if (workers === 0) return { ...timed, from: to, to: from, hop: way === 'ack' ? 1 : 0, content: upward }
-    return {
-      ...timed,
-      from,
-      to,
-      hop: way === 'pull' ? 1 : 0,
-      content: (
-        <Chip>
-          <Workers count={workers} size={12} />
-        </Chip>
-      ),
-    }
-  })
-  return (
-    <>
-      {[...links.entries()].map(([link, { isCut, isReconnecting }]) => (
-        <Link
-          key={link}
-          {...wires[link]!}
-          state={isCut ? 'cut' : way === 'watch' && !isReconnecting ? undefined : 'unused'}
-          tone={isReconnecting ? 'failed' : undefined}
-          press={link === links.length - 1 ? { name: 'Half of the fleet', act: 'cut', label: 'Cut half' } : undefined}
-        />
-      ))}
-      <Messages messages={messages} now={now} speed={speed} />
     </>
   )
 }

@@ -17,53 +17,64 @@ export interface StrategySummary {
   readonly signs: string
 }
 
-export interface FleetViewData {
+/** What the picture draws of one strategy. */
+export interface Delivery {
+  readonly way: FleetParams['way']
+  /** The links that are drawn, and their latest messages. */
+  readonly links: readonly { readonly isCut: boolean; readonly isReconnecting: boolean }[]
+  readonly messages: ReturnType<typeof listMessages>
+  /** Running workers per agent. */
+  readonly workers: readonly number[]
+  readonly summary: StrategySummary
+}
+
+/** The selected strategy, and the one that is drawn beside it: push, or pull if push is selected. */
+export interface FleetViewData extends Delivery {
+  readonly beside: Delivery
   readonly now: Millis
   readonly desiredWorkers: number
   readonly isDown: boolean
-  /** The links that are drawn, and their latest messages, under the selected strategy. */
-  readonly links: readonly { readonly isCut: boolean; readonly isReconnecting: boolean }[]
-  readonly messages: ReturnType<typeof listMessages>
   /** Agents without an open watch stream. */
   readonly disconnected: number
-  /** Running workers per agent under the selected strategy. */
-  readonly workers: readonly number[]
-  readonly summaries: readonly StrategySummary[]
 }
 
-function read(
-  { changeArrivesAt, messageLogs, controllerDown, desired, fleets, partitioned, unacked, stream }: FleetWorld,
-  { resyncEvery, way }: FleetParams,
-  now: number,
-): FleetViewData {
+function readDelivery(world: FleetWorld, { resyncEvery, way }: FleetParams, now: Millis): Delivery {
+  const { changeArrivesAt, desired, fleets, messageLogs, partitioned, stream, unacked } = world
   const stride = agentsPerLink(stream.length)
-  const willRecover = [
-    () => now < changeArrivesAt,
-    (agent: number) => unacked[agent] !== 0,
-    () => true,
-    (agent: number) => resyncEvery > 0 || stream[agent] !== WATCHING,
-  ]
+  const willRecover = {
+    push: () => now < changeArrivesAt,
+    ack: (agent: number) => unacked[agent] !== 0,
+    pull: () => true,
+    watch: (agent: number) => resyncEvery > 0 || stream[agent] !== WATCHING,
+  }[way]
+  const { drifted, messages, outOfSync, workers } = fleets[strategies.indexOf(way)]!
   return {
-    now,
-    desiredWorkers: desired.workers,
-    isDown: controllerDown,
+    way,
     links: Array.from({ length: Math.ceil(stream.length / stride) }, (_, link) => ({
       isCut: partitioned && link * stride >= stream.length >> 1,
       isReconnecting: way === 'watch' && stream[link * stride] !== WATCHING,
     })),
     messages: listMessages(messageLogs[strategies.indexOf(way)]!),
-    disconnected: stream.filter((state) => state !== WATCHING).length,
-    workers: Array.from(fleets[strategies.indexOf(way)]!.workers),
-    summaries: fleets.map(({ drifted, messages, workers, outOfSync: count }, strategy) => ({
-      outOfSync: count,
-      crashed: Math.min(count, sum(drifted)),
+    workers: Array.from(workers),
+    summary: {
+      outOfSync,
+      crashed: Math.min(outOfSync, sum(drifted)),
       rate: now > 0 ? (messages * 1000) / now : 0,
       signs: Array.from(workers, (actual, agent) =>
-        actual === desired.workers ? 'o' : willRecover[strategy]?.(agent) ? '!' : 'x',
+        actual === desired.workers ? 'o' : willRecover(agent) ? '!' : 'x',
       ).join(''),
-    })),
+    },
   }
 }
+
+const read = (world: FleetWorld, values: FleetParams, now: Millis): FleetViewData => ({
+  ...readDelivery(world, values, now),
+  beside: readDelivery(world, { ...values, way: values.way === 'push' ? 'pull' : 'push' }, now),
+  now,
+  desiredWorkers: world.desired.workers,
+  isDown: world.controllerDown,
+  disconnected: world.stream.filter((state) => state !== WATCHING).length,
+})
 
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, FleetWorld>[] = [{ key: 'agents', tab: 'Agents', read, first: true }]

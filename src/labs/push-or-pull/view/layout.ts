@@ -44,3 +44,33 @@ export function arrangeFleet({ height, isNarrow, width }: SceneSize, agents: num
     agents: [0, 4, width, height - 8],
   }
 }
+
+/** The height of a panel's heading, and the columns of its agents. */
+const HEADING = 43
+export const PANEL_COLUMNS = 5
+
+/** One of two strategies that are drawn side by side: a heading, the controller, and below it the agents. */
+export function arrangePanel([left, width]: Point, height: number, agents: number, links: number): FleetLayout {
+  const controller: Point = [left + width / 2, HEADING + 16]
+  const top = HEADING + 16 + Math.max(22, 0.13 * height)
+  const block = [left + 6, top, width - 12, height - top - 6] as const
+  const rowHeight = block[3] / Math.ceil(agents / PANEL_COLUMNS)
+  const across = (column: number, columns: number): number => block[0] + (block[2] * (column + 0.5)) / columns
+  const nodes = Array.from(
+    { length: agents > MAX_LINKS ? 0 : agents },
+    (_, agent): Point => [
+      across(agent % PANEL_COLUMNS, PANEL_COLUMNS),
+      top + rowHeight * (Math.floor(agent / PANEL_COLUMNS) + 0.5),
+    ],
+  )
+  return {
+    controller,
+    wires: Array.from({ length: links }, (_, link) => ({
+      from: controller,
+      to: nodes[link] ?? [across(link, links), top],
+    })),
+    nodes,
+    size: Math.max(0, Math.min(34, block[2] / PANEL_COLUMNS - 6, rowHeight - 5)),
+    agents: block,
+  }
+}
