@@ -48,7 +48,9 @@ function nameArrow({ flowchart, states }: Design, { from, label, to }: DesignRul
   return oneLine(`from ${name(from)} to ${name(to!)}${label && ` (${label})`}`)
 }
 
-/** Names the arrow out of a flowchart's last question, or the latest transition: "the arrow from A to B (after ttl)". */
+/**
+ * Names the arrow out of a flowchart's last question, or the latest transition: "the arrow from A to B (after ttl)".
+ */
 export function nameDecidingArrow(design: Design, latest: Pick<Blame, 'arrow' | 'branch'> | undefined): string {
   const arrow = latest && (design.arrows[design.flowchart ? latest.branch : -1] ?? design.arrows[latest.arrow])
   return arrow ? `the arrow ${nameArrow(design, arrow)}` : 'the start of the diagram'

@@ -2,7 +2,7 @@
 import type { Conventions } from './conventions.ts'
 import { ignoresDenial, toPlainWords } from './plain-words.ts'
 
-/** Returns the key of the conventional state that the first matching name refers to. */
+/** Returns the conventional state that the first matching name refers to: `Open` for “Tripped”. */
 export function findConventionalState({ states }: Conventions, ...names: readonly string[]): string | undefined {
   for (const words of names.map(toPlainWords)) {
     const found = Object.keys(states).find((key) => states[key]!.names.test(words))
@@ -24,6 +24,6 @@ export function findDecision({ decisions = {} }: Conventions, label: string): st
 export const isReport = (label: string): boolean =>
   /^(?:log|record|emit|alert|notify|warn|report|update metrics?)\b(?!.*(?:\band\b|&|\+))/.test(toPlainWords(label))
 
-/** True if any of the labels says that a success resets a counter. */
+/** True if any of the labels says that a success resets a counter, as “success / count = 0” does. */
 export const saysSuccessResets = (labels: readonly string[]): boolean =>
   labels.some((label) => /^(?=.*\b(?:succe|ok\b))(?=.*(?:reset|clear|= ?0))/.test(toPlainWords(label)))

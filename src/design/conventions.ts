@@ -2,7 +2,9 @@ import type { ReadingTrial } from '../contract/design/design-reading.ts'
 import type { DesignWording } from '../contract/design/design-wording.ts'
 import type { Words } from './words.ts'
 
-/** An informally labeled transition. `from` and `to` are keys of `Conventions.states`, if the names are conventional. */
+/**
+ * An informally labeled transition. `from` and `to` are keys of `Conventions.states`, if the names are conventional.
+ */
 export interface InformalArrow {
   readonly words: Words
   readonly from: string | undefined
@@ -18,10 +20,15 @@ export interface InformalArrow {
   readonly drawn?: readonly string[]
 }
 
-/** Transitions between conventional states. The first leaves the initial state, and each other a state named before it. */
+/**
+ * Transitions between conventional states. The first leaves the initial state, and each other a state named before it.
+ */
 export type StateGraph = readonly (readonly [from: string, to: string])[]
 
-/** `passes` is true while no cooldown runs. `starts` holds the assignments that go with every decision other than the default. */
+/**
+ * `passes` is true while no cooldown runs. `starts` holds the assignments that go with every decision other than the
+ * default.
+ */
 export interface Cooldown {
   readonly passes: string
   readonly starts: string
@@ -127,8 +134,8 @@ export interface Conventions {
   /** Words in a flowchart node that make a decision, in matching order. */
   readonly decisions?: Readonly<Record<string, RegExp>>
   /**
-   * Interprets a flowchart condition. `question` is the node that a labeled edge leaves, and `steps` are all other nodes.
-   * `intervenesOn` is the answer that leads to a decision other than the default, if only one does.
+   * Interprets a flowchart condition. `question` is the node that a labeled edge leaves, and `steps` are all other
+   * nodes. `intervenesOn` is the answer that leads to a decision other than the default, if only one does.
    */
   condition?(words: Words, question: Words, steps: readonly Words[], intervenesOn?: boolean): FlowCondition | undefined
   /** A question after which a count restarts. The test of that count does this, so its assignments are prose. */
@@ -137,7 +144,9 @@ export interface Conventions {
   readonly prose?: RegExp
   /** The readings that grow with the load, and the decisions in order from the least load to the most. */
   readonly load?: { readonly readings: readonly string[]; readonly decisions: readonly string[] }
-  /** For a diagram that starts in a state of `during`: the states in which a round ends, and the event that begins one. */
+  /**
+   * For a diagram that starts in a state of `during`: the states in which a round ends, and the event that begins one.
+   */
   readonly round?: { readonly during: readonly string[]; readonly between: readonly string[]; readonly begins: string }
   /** Returns the argument that a flowchart node states for a decision, such as “2” for “Add 2 pods”. */
   amount?(label: string, decision: string): string | undefined
@@ -149,11 +158,18 @@ export interface Conventions {
   findLease?(arrow: InformalArrow): string | undefined
   /** Words for behavior that interpreted rules do not reproduce. */
   readonly unsupported?: RegExp
-  /** Why the lab cannot do what those words say. It ends the warning about a flowchart's step. */
-  readonly unsupportedCaveat?: string
-  /** Interprets a flowchart's step. `steps` are all its nodes, and `written` has the actions that the design already takes. */
+  /**
+   * Words with which a flowchart's step runs as the nearest decision, as “wait” does as a rejection, and why it must.
+   */
+  readonly approximated?: { readonly words: RegExp; readonly reason: string }
+  /**
+   * Interprets a flowchart's step. `steps` are all its nodes, and `written` has the actions that the design already
+   * takes.
+   */
   step?(label: string, steps: readonly Words[], written: readonly string[]): FlowStep | undefined
-  /** Words for an event that the mechanism cannot observe. An arrow that relies on them runs as released, but is quoted. */
+  /**
+   * Words for an event that the mechanism cannot observe. An arrow that relies on them runs as released, but is quoted.
+   */
   readonly unobservable?: { readonly words: RegExp; readonly reason: string }
   /** An event that may never come, why, and the event that brings the same news to each conventional state. */
   readonly unreliable?: {

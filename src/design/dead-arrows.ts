@@ -33,7 +33,9 @@ function listTrialValues(constants: readonly number[], count: number): readonly 
   })
 }
 
-/** Whether some values within the limits make `guard` true and all of `rivals` false. True if that cannot be decided. */
+/**
+ * Whether some values within the limits make `guard` true and all of `rivals` false. True if that cannot be decided.
+ */
 function canHold(
   guard: CompiledValue | undefined,
   rivals: readonly CompiledValue[],
@@ -116,7 +118,10 @@ function listRivals({ arrows }: Design, arrow: DesignRule): readonly DesignRule[
   return siblings.filter((other) => !other.guard && (fixedDelayOf(other) ?? Infinity) < (fixedDelayOf(arrow) ?? 0))
 }
 
-/** True for a name that is no condition by itself: a setting, a measurement, or the count that includes the current event. */
+/**
+ * True for a name that is no condition by itself: a setting, a measurement, or the count that includes the current
+ * event.
+ */
 export const isAlwaysTrue = ({ kind, name, unit }: NamedValue, { events }: DesignVocabulary): boolean =>
   kind === 'slider' || (kind === 'reading' && (Boolean(unit) || name === Object.values(events)[DECISION_EVENT]!.count))
 

@@ -20,7 +20,10 @@ export interface DesignInstance {
   last: number
   streak: number
   readonly variables: number[]
-  /** The latest results in this state, and any default decisions that are counted. Kept only if the design uses `within`. */
+  /**
+   * The latest results in this state, and any default decisions that are counted. Kept only if the design uses
+   * `within`.
+   */
   readonly history?: { readonly event: number; readonly time: Millis }[]
   /** Rule indices of the timeouts that have already fired in this state. */
   firedTimeouts: number[]
@@ -115,7 +118,9 @@ export interface CompiledValue {
   readonly names?: readonly NamedValue[]
   /** Set for a whole expression that is nothing but a name. */
   readonly bareName?: NamedValue
-  /** Set for a whole expression without arithmetic, whose truth depends only on the order of its names and constants. */
+  /**
+   * Set for a whole expression without arithmetic, whose truth depends only on the order of its names and constants.
+   */
   readonly comparisons?: { readonly constants: readonly number[]; holdFor(values: SupposedValues): boolean }
 }
 

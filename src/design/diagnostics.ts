@@ -108,7 +108,9 @@ export class DiagnosticCollector {
     return this.all.some(({ severity }) => severity === 'stops')
   }
 
-  /** True if a part's text has a warning of its own. One about another part does not count, even if it quotes the text. */
+  /**
+   * True if a part's text has a warning of its own. One about another part does not count, even if it quotes the text.
+   */
   hasFault({ from, to }: DrawnPart, line: number, text: string): boolean {
     const quoted = `“${text.replace(LINE_BREAK, ' ')}”`
     return this.all.some(({ isWarning, message, parts, question, severity, ...each }) =>

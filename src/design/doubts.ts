@@ -27,7 +27,10 @@ export function findRole({ outline, vocabulary }: ReadDesign, name: string | und
   return box && roleOf(outline.boxes.get(box.outer ?? '') ?? box, vocabulary.conventions)
 }
 
-/** An event's name may be meant as a word, and an arrow of the mechanism may have its usual rule despite its words. */
+/**
+ * Finds another meaning of an arrow. A bare “release” may be prose for `release [valid]`, and “confirmed” from Suspect
+ * to Dead may mean that arrow's usual timeout.
+ */
 function doubtTransition(read: ReadDesign, { part, rules, status, words }: ReadingRow): Doubt | undefined {
   const { graphs = [], transition } = read.vocabulary.conventions
   const from = findRole(read, part.from)
@@ -52,7 +55,9 @@ function doubtTransition(read: ReadDesign, { part, rules, status, words }: Readi
   return isMainArrow && !isCovered && !count && !percent ? { rules: usual } : undefined
 }
 
-/** A state with an unknown name gets the default decision for want of anything better. */
+/**
+ * A state with an unknown name, such as Parked, gets the default decision. It may mean another, such as `asked / out`.
+ */
 function doubtState(
   read: ReadDesign,
   { part, rules, words }: ReadingRow,
@@ -74,8 +79,8 @@ function doubtState(
 }
 
 /**
- * A step such as “Open circuit” would make a state machine of a flowchart that has no other sign of one. In such a machine,
- * “Log warning” may only report something, although it has a state's name in it.
+ * A step such as “Open circuit” would make a state machine of a flowchart that has no other sign of one. In such a
+ * machine, “Log warning” may only report something, although it has a state's name in it.
  */
 function doubtStep({ outline, vocabulary }: ReadDesign, { rules, words }: ReadingRow): Doubt | undefined {
   const state = findConventionalState(vocabulary.conventions, words) ?? ''

@@ -43,7 +43,9 @@ export interface DesignRunState {
   guard?: TestedGuard | undefined
   /** The first infinite loop. */
   loop?: DesignCause
-  /** For any instance: the latest decision, its state and branch, and the transition that began the latest state change. */
+  /**
+   * For any instance: the latest decision, its state and branch, and the transition that began the latest state change.
+   */
   readonly latest: { member: number; decision: string; state: number; arrow: number; branch: number }
   readonly blamed: Blame[]
   harmfulArrow?: TakenArrow
@@ -228,7 +230,9 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
     return (code && this.adapter.code?.answerNames?.[answer]) ?? answer
   }
 
-  /** Attributes harm to the latest decision, under a key of the slot's `causes`. Does nothing if no design is running. */
+  /**
+   * Attributes harm to the latest decision, under a key of the slot's `causes`. Does nothing if no design is running.
+   */
   blame({ designSlot }: World, ctx: AnyContext<Values>, cause: string): void {
     if (!designSlot) return
     const { blamed, latest } = designSlot
@@ -246,7 +250,10 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
     }
   }
 
-  /** Records for Why that the arrow to the current state or decision has just done harm. Only for a slot with one instance. */
+  /**
+   * Records for Why that the arrow to the current state or decision has just done harm. Only for a slot with one
+   * instance.
+   */
   blameArrow({ designSlot }: World): void {
     if (!designSlot || designSlot.latest.arrow < 0) return
     const { answer, enteredBy, firstPart, interventions, latest } = designSlot

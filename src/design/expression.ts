@@ -262,7 +262,9 @@ function parses(text: string, scope: ValueScope): boolean {
 /** Each one costs a parse of the whole expression. */
 const MAX_TRIED_FACTORS = 2
 
-/** Offers the unit that a factor lacks, if that repairs the expression: `* 2` means a rate, and `/ 500` milliseconds. */
+/**
+ * Offers the unit that a factor lacks, if that repairs the expression: `* 2` means a rate, and `/ 500` milliseconds.
+ */
 function suggestUnit(error: RuleError, text: string, scope: ValueScope): RuleError {
   const factors = [...text.matchAll(/\* ?[\d.]+|(?<![\d.])[\d.]+ ?\*|\/ ?\d{3,}/g)]
   for (const { 0: factor, index } of factors.slice(0, MAX_TRIED_FACTORS)) {

@@ -43,7 +43,9 @@ interface Path extends Trail {
   readonly direct?: string | undefined
 }
 
-/** True for words that compare or time something, as opposed to naming one outcome. */
+/**
+ * True for words that compare or time something, like “Threshold reached?”, and false for an outcome, like “Failed?”.
+ */
 function isCondition(label: string): boolean {
   const { isConsecutive, isThreshold, isTimer, outcome, quantities } = readWords(label)
   return isThreshold || isConsecutive || quantities.length > 0 || (isTimer && !outcome)
@@ -124,7 +126,7 @@ class PathFinder {
     return findConventionalState(this.#conventions, ...switches, group?.text ?? '', ...names)
   }
 
-  /** Returns the states in which an edge is taken, if it depends on the current state. */
+  /** Returns the states in which an edge is taken, if it depends on the state: Open for the Yes of “Circuit open?”. */
   #findTest({ caption = '', from }: OutlineLabel): readonly string[] | undefined {
     const { label, shape } = this.#flow.boxes.get(from)!
     const branch = readBranch(caption)
@@ -309,7 +311,7 @@ class MachineBuilder {
   }
 }
 
-/** Warns about each question, and each condition on an edge, that is part of no transition and no test. */
+/** Warns about each question or condition, such as “Cached?”, that is part of no transition and no test. */
 function reportSkipped(
   { boxes, labels }: DiagramOutline,
   sources: readonly OutlineLabel[],

@@ -105,7 +105,10 @@ export function parseGraph(lines: readonly SourceLine[], diagnostics: Diagnostic
   return graph
 }
 
-/** Puts the rules of a `%% rule:` line in place of some words. A part that has none gets a text from which nothing is read. */
+/**
+ * Puts the rules of a `%% rule:` line in place of some words. A part that has none gets a text from which nothing is
+ * read.
+ */
 function withAnswer<Part extends SourceLine>(part: Part, answer: readonly string[] | undefined): Part {
   if (!answer || part.text === '') return part
   const text = answer.filter((rule) => readBranch(rule) === undefined).join('<br/>') || '…'
@@ -122,7 +125,10 @@ function applyAnswers({ edges, groups, nodes }: Graph, answers: Answers): Omit<G
   }
 }
 
-/** Extracts the actions from a node's label and ignores its prose. One line may list several actions. */
+/**
+ * Extracts the actions from a node's label and ignores its prose: `tokens -= 1` from “Take one<br/>tokens -= 1”. One
+ * line may list several actions.
+ */
 export function extractActions(words: string, vocabulary: DesignVocabulary, isInformal: boolean): readonly string[] {
   const answers = Object.entries(vocabulary.answers)
   const resolveActions = (text: string): readonly string[] => {
@@ -140,7 +146,7 @@ export function extractActions(words: string, vocabulary: DesignVocabulary, isIn
   })
 }
 
-/** Returns a node's label as it is drawn, in plain words where the lab has them. */
+/** Returns a node's label as it is drawn, in plain words where the lab has them: “Add 2 instances” for `add 2`. */
 export const labelNode = (
   text: string,
   isCondition: boolean,
@@ -151,7 +157,10 @@ export const labelNode = (
     ? labelQuestion(text, vocabulary.wording)
     : labelStep(text, vocabulary.wording, (line) => extractActions(line, vocabulary, isInformal))
 
-/** Converts an edge to a transition. The guard is the edge's label or, for Yes and No, the source node's condition. */
+/**
+ * Converts an edge to a transition whose guard is its label. The Yes and No edges of “size > 80?” get `[size > 80]` and
+ * `[not (size > 80)]`.
+ */
 function toTransition(
   edge: OutlineLabel,
   node: Node,

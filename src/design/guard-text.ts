@@ -17,7 +17,7 @@ function removeNegation(template: string): string {
   return sign && !isCompound ? `${left}${opposites[sign]}${right}` : template
 }
 
-/** Writes a timeout with a placeholder for the value of each slider, and with the names of other values. */
+/** Writes a timeout with a placeholder for each slider's value, and other values by name: `{openWait} + wait`. */
 export const writeDelay = ({ names, template }: Expression): string =>
   writeNames(
     template,

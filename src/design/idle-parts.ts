@@ -9,7 +9,7 @@ function isIdleStep({ name, actsElsewhere, shape }: OutlineState, { labels }: Di
   return shape !== 'question' && !hasActions && !isBranch
 }
 
-/** Quotes each box and arrow of an interpreted diagram that has no effect on its run. */
+/** Quotes each box and arrow that has no effect on the run: ‘The box “Log it” does nothing: …’. */
 export function reportIdleParts(outline: DiagramOutline, diagnostics: DiagnosticCollector): void {
   const { boxes, flowchart, labels } = outline
   const quote = (name: string): string => `“${boxes.get(name)?.label ?? name}”`

@@ -17,7 +17,10 @@ export const withCooldown = (decision: OutlineLabel, { starts }: Cooldown, guard
   text: `entry${guard ? ` [${guard}]` : ''} / ${[...splitActions(decision.text), starts].join(', ')}`,
 })
 
-/** Makes a decision start its path's cooldown. The first decision wins, so one before the question must test it too. */
+/**
+ * Makes a decision start its path's cooldown: `entry / add 2` becomes `entry / add 2, nextCooldownEnd = now + 3 min`.
+ * The first decision wins, so one that comes before “In cooldown?” must test the cooldown too.
+ */
 export function applyCooldownQuestion(
   decision: OutlineLabel,
   branches: readonly CooldownBranch[],

@@ -11,7 +11,7 @@ import { dropDenied, ignoresDenial, toPlainWords } from './plain-words.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 import { listQuantities, readWords, type Words } from './words.ts'
 
-/** True if the flowchart has conditions and all of them are valid as written. */
+/** True if the flowchart has conditions and all of them are valid as written, like “tokens < cost?”. */
 export function isFormalFlowchart(flow: DiagramOutline, context: CompileContext): boolean {
   const labeled = flow.labels.filter(({ caption, to }) => to !== undefined && caption !== '')
   return labeled.length > 0 && labeled.every((edge) => hasLiteralGuard(edge, flow, context))
@@ -100,7 +100,10 @@ class FlowInterpreter {
           this.#diagnostics.warn(line, `“${label}” ${reading}`, { parts: [{ from: name }], words: label, replacement })
   }
 
-  /** Two questions on one path ask different things, so one of them is misread if both run as the same test. */
+  /**
+   * Warns if two questions on one path, such as “Threads full?” and “Queue full?”, run as the same test. They ask
+   * different things, so one of them is misread.
+   */
   #reportRepeatedTests(): void {
     const tests = [...this.#conditions].filter(([, { cooldown }]) => !cooldown)
     for (const [edge, { guard }] of tests) {
@@ -114,7 +117,10 @@ class FlowInterpreter {
     }
   }
 
-  /** A lab has one quota. The first question with a rejecting branch tests it, and any other is not simulated. */
+  /**
+   * A lab has one quota. Of “Bucket has room?” and “Tokens left?”, the first with a rejecting branch tests it, and the
+   * other is not simulated.
+   */
   #keepOneQuota(): void {
     const quotas = [...this.#conditions].filter(([, { implies }]) => implies).map(([edge]) => edge)
     const asksQuota = (name: string): boolean => quotas.some(({ from }) => from === name)
@@ -128,7 +134,10 @@ class FlowInterpreter {
       this.#conditions.delete(edge)
   }
 
-  /** Marks the boxes whose meaning a condition carries out: steps after a cooldown's question, and covered questions. */
+  /**
+   * Marks the boxes whose meaning a condition carries out, such as “Skip” after “In cooldown?”, and “Window expired?”
+   * beside “Count < limit?”.
+   */
   #markCoveredBoxes(): void {
     const conditions = [...this.#conditions]
     const after = conditions
@@ -160,7 +169,10 @@ class FlowInterpreter {
     }
   }
 
-  /** Marks the steps that a condition carries out, and those without which it would be read differently. */
+  /**
+   * Marks the steps that a condition carries out, such as “Increment counter”, and those without which it would be read
+   * differently, such as “Sliding window”.
+   */
   #markUsedSteps(): void {
     for (const box of this.#flow.boxes.values()) {
       if (box.shape === 'question') continue
@@ -208,14 +220,14 @@ class FlowInterpreter {
     return shape === 'question' ? undefined : findDecision(this.#context.vocabulary.conventions, label)
   }
 
-  /** True for a node whose words make a decision other than the default. */
+  /** True for a node whose words make a decision other than the default, such as “Return 429”. */
   #intervenes(name: string): boolean {
     return (this.#findDecisionAt(name) ?? this.#defaultDecision) !== this.#defaultDecision
   }
 
   /**
-   * Returns the branch to take out of a question that is not simulated. That is the only way to a decision that a condition
-   * has called for, as in “CPU high? Capacity left? Scale up”, or else the one on which nothing goes wrong.
+   * Returns the branch to take out of a question that is not simulated. That is the only way to a decision that a
+   * condition has called for, as in “CPU high? Capacity left? Scale up”, or else the one on which nothing goes wrong.
    */
   #findUsualBranch(branches: readonly OutlineLabel[]): OutlineLabel | undefined {
     const { from } = branches[0]!
@@ -276,7 +288,9 @@ class FlowInterpreter {
       : { ...rest, asks, guard, ifTrue }
   }
 
-  /** Returns the amount that a node or the steps after it state for a decision, as in “Scale out”, then “Add 2 pods”. */
+  /**
+   * Returns the amount that a node or the steps after it state for a decision, as in “Scale out”, then “Add 2 pods”.
+   */
   #findAmount(name: string, decision: string): string | undefined {
     const verb = verbOf(decision)
     for (const later of this.#graph.follow(name, (each) => this.#graph.onward(each).length > 1)) {
@@ -287,7 +301,9 @@ class FlowInterpreter {
     return undefined
   }
 
-  /** Removes a node's decisions that only happen to parse, and a phrase such as “Scale up” if an amount goes with it. */
+  /**
+   * Removes a node's decisions that only happen to parse, and a phrase such as “Scale up” if an amount goes with it.
+   */
   #withoutProse(label: OutlineLabel): readonly OutlineLabel[] {
     const written = this.#flow.boxes.get(label.from)!.label
     const prose = listDecisions(label).filter(
@@ -301,7 +317,7 @@ class FlowInterpreter {
 
   /** Nodes before the last condition make no decision, even if they say "Accept connection". */
   #readDecision(name: string): readonly OutlineLabel[] {
-    const { answer, group, label, line, shape } = this.#flow.boxes.get(name)!
+    const { answer, label, line, shape } = this.#flow.boxes.get(name)!
     const decides =
       answer !== undefined || this.#flow.labels.some((each) => each.from === name && listDecisions(each).length > 0)
     if (decides || shape === 'question' || shape === 'start' || this.#precedesTest(name)) return []
@@ -334,15 +350,21 @@ class FlowInterpreter {
         words: label,
         means: rule,
       })
-    const titled = `${text}, ${toPlainWords(group?.text ?? '')}`
-    const { conventions } = this.#context.vocabulary
-    const [unsupported] = conventions.unsupported?.exec(titled) ?? []
-    const caveat = conventions.unsupportedCaveat ? ` ${conventions.unsupportedCaveat}` : ''
-    if (unsupported)
-      this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not cover “${unsupported}”.${caveat}`, {
-        parts: [{ from: name }],
-      })
+    this.#reportUnsupported(name, rule)
     return [{ line, from: name, text: `entry / ${rule}` }]
+  }
+
+  /** Warns that “Wait for a token” runs as “reject”, which does not cover “wait”. A subgraph's title counts too. */
+  #reportUnsupported(name: string, rule: string): void {
+    const { group, label, line } = this.#flow.boxes.get(name)!
+    const { approximated, unsupported } = this.#context.vocabulary.conventions
+    const { text } = readWords(label)
+    const nearest = rule === this.#defaultDecision ? undefined : approximated?.words.exec(text)?.[0]
+    const words = unsupported?.exec(`${text}, ${toPlainWords(group?.text ?? '')}`)?.[0] ?? nearest
+    if (!words) return
+    const reason = approximated ? ` ${approximated.reason}` : ''
+    const message = `“${label}” runs as “${rule}”, which does not cover “${words}”.${reason}`
+    this.#diagnostics.warn(line, message, { parts: [{ from: name }] })
   }
 
   /** A step such as “Scale up” may be followed by a test of the limit, which the lab enforces anyway. */
@@ -375,7 +397,10 @@ class FlowInterpreter {
     return this.#conditions.get(edge)?.guard ?? (readBranch(edge.caption!) === false ? `not (${edge.asks})` : edge.asks)
   }
 
-  /** Where a step fans out to several questions, the flow goes to the first one that intervenes, or else to the first. */
+  /**
+   * Where a step fans out to “High CPU?” and “Low CPU?”, the flow goes to the first question that would act, or else to
+   * the first. Returns the guard of one such edge, which is `else` for the first.
+   */
   #findParallelGuard(edge: OutlineLabel, siblings: readonly OutlineLabel[]): string | undefined {
     if (this.#flow.boxes.get(edge.from)!.shape === 'question' && siblings.some(({ caption }) => caption))
       return undefined

@@ -6,7 +6,7 @@ import { dropDenied, ignoresDenial, toPlainWords } from './plain-words.ts'
 import { type CompileContext, compileRule, parseAssignment, splitActions, splitRule } from './rule.ts'
 import { listQuantities, readWords, splitAlternatives } from './words.ts'
 
-/** Returns the error that a rule has when it is read literally, if any. */
+/** Returns the error that a rule has when it is read literally, if any: an unknown event for “probe fails”. */
 export function findRuleError(text: string, context: CompileContext): RuleError | undefined {
   try {
     compileRule(splitRule(text, context.vocabulary), context, 0)
@@ -25,7 +25,10 @@ export interface Interpretation {
 
 type Ends = Omit<InformalArrow, 'words'>
 
-/** A task supplies no rule. Elsewhere, words that count, wait or deny may say more than the arrow's ends do. */
+/**
+ * Returns the rule that an arrow's states imply for unclear words, such as `acquire` for “got it” from Free to Held. A
+ * task gets none, and neither do words that count, wait or deny, which may say more.
+ */
 function findImplied(
   arrow: InformalArrow,
   { conventions, events, isTask }: DesignVocabulary,
@@ -69,7 +72,10 @@ interface LabelOptions {
   readonly repeated?: readonly string[]
 }
 
-/** Interprets a label by its words. Valid assignments after a slash are kept. */
+/**
+ * Interprets a label by its words, and keeps valid assignments after a slash: “probe fails / wait = 2 s” runs as
+ * `failure / wait = 2 s`.
+ */
 export function interpretLabel(
   text: string,
   ends: Ends,
@@ -97,7 +103,10 @@ export function interpretLabel(
   }
 }
 
-/** Notes the rules that a label runs as, and any words in it that they do not reproduce. */
+/**
+ * Adds the note ‘“probe fails” is interpreted as “failure”’, and warns about words that the lab cannot reproduce, such
+ * as “exponential”.
+ */
 export function reportRules(
   { from, line, text, to }: OutlineLabel,
   rules: readonly string[],
@@ -119,7 +128,7 @@ export function reportRules(
   else diagnostics.warn(line, omission, { parts: [to ? { from, to } : { from }], words: text })
 }
 
-/** Returns the message that asks for the rule of an unclear label. */
+/** Asks for the rule of an unclear label: ‘“gone” does not match a trigger and condition of this lab. …’. */
 export const describeUnclear = (text: string, from: string, to: string): string =>
   text === ''
     ? `The arrow from ${from} to ${to} has no label. Choose when it fires.`

@@ -5,7 +5,10 @@ import type { DrawnText } from './drawn-text.ts'
 import type { DiagramOutline } from './outline.ts'
 import { parseAssignment, splitActions } from './rule.ts'
 
-/** Caps the amounts of a diagram's decisions at the limits that it states. Limits that disagree are not applied. */
+/**
+ * Caps decisions at the limits that a diagram states: beside “Max pods: 8”, `add 2` runs as
+ * `add min(2, 8 - instances)`. Limits that disagree are not applied.
+ */
 export function applyStatedLimits(
   outline: DiagramOutline,
   texts: readonly DrawnText[],

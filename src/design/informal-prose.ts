@@ -8,7 +8,10 @@ import type { DiagramOutline, OutlineLabel } from './outline.ts'
 import { toPlainWords } from './plain-words.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 
-/** True if an edge has a condition that is valid and meant as it is written. */
+/**
+ * True if an edge's condition is valid and meant as it is written. “tokens < cost” is, but the label “Refill” only
+ * happens to name a setting.
+ */
 export function hasLiteralGuard(edge: OutlineLabel, { boxes }: DiagramOutline, context: CompileContext): boolean {
   const { caption = '', from, text } = edge
   if (caption === '' || text === '' || findRuleError(text, context)) return false
@@ -19,7 +22,10 @@ export function hasLiteralGuard(edge: OutlineLabel, { boxes }: DiagramOutline, c
   return variables.length > 0 || !vocabulary.conventions.prose?.test(toPlainWords(words))
 }
 
-/** True for a decision whose argument is a noun, as in “Add instances” and “Add 2 pods”. A faulty formula stays an error. */
+/**
+ * True for a decision whose argument is a noun, as in “Add instances” and “Add 2 pods”. A faulty formula stays an
+ * error.
+ */
 export function isProseDecision(action: string, context: CompileContext): boolean {
   const argument = action.split(' ').slice(1).join(' ')
   if (argument === '' || parseAssignment(action) || !context.vocabulary.conventions.amount) return false
@@ -29,7 +35,10 @@ export function isProseDecision(action: string, context: CompileContext): boolea
   return !/[\w)] [-+*/] [\d(]|\d [-+*/] \w/.test(argument) && findRuleError(`entry / ${action}`, context) !== undefined
 }
 
-/** Removes assignments such as “count = 0” after “Window expired?”, which is never tested. The count's test replaces them. */
+/**
+ * Removes assignments such as “count = 0” after “Window expired?”, which is never tested. The count's test replaces
+ * them.
+ */
 export function dropCountAssignments(flow: DiagramOutline, context: CompileContext): void {
   const { conventions, isTask } = context.vocabulary
   const restarts = (edge: OutlineLabel): boolean =>

@@ -81,7 +81,9 @@ class StateInterpreter {
     return this.#readByWords(label, completed)
   }
 
-  /** An arrow to `[*]` never fires. That matters if its label is an event of the lab that its state otherwise ignores. */
+  /**
+   * An arrow to `[*]` never fires. That matters if its label is an event of the lab that its state otherwise ignores.
+   */
   reportExit({ from, line, text }: OutlineLabel): void {
     const { conventions, isTask } = this.#context.vocabulary
     const box = this.#outline.boxes.get(from)
@@ -113,7 +115,7 @@ class StateInterpreter {
     return text !== '' && !findRuleError(text, this.#context)
   }
 
-  /** True for a rule with a mistake, which the compiler reports more precisely. */
+  /** True for a rule with a mistake, such as `after 5` without a unit, which the compiler reports more precisely. */
   #hasTypo(text: string): boolean {
     const error = findRuleError(text, this.#context)
     if (!error || text === '') return false
@@ -139,7 +141,10 @@ class StateInterpreter {
     return rule && !findRuleError(rule, this.#context) ? rule : undefined
   }
 
-  /** Text in a state is prose unless it starts with an event. Entry and exit actions may also be prose. */
+  /**
+   * True for prose in a state, such as “reads/writes go through”. Text that starts with an event, like `call / reject`,
+   * is a rule, but “entry / start the timer” is prose too.
+   */
   #isDescription(text: string): boolean {
     if (!text.includes('/')) return false
     const [event = ''] = text.split(/[[/]/)
@@ -177,7 +182,10 @@ class StateInterpreter {
     return !hasQuantity(text) && hasQuantity(exits[0]!.text) ? `${text}, ${exits[0]!.text}` : text
   }
 
-  /** Adds the number that a state's notes give for a label without one: a wait, or a threshold of the same outcome. */
+  /**
+   * Adds the wait or the threshold that a state's notes give for a label without one. Beside the note “Lasts 30 s”,
+   * “cooldown over” becomes “cooldown over (30 s)”.
+   */
   #withNotedQuantity(label: OutlineLabel): string {
     const words = readWords(label.text)
     const [rule = ''] = this.#context.vocabulary.conventions.transition({ ...this.#ends(label), words }) ?? []
@@ -228,6 +236,7 @@ class StateInterpreter {
       reportRules(label, rules, this.#context, this.#diagnostics, isWhole)
       this.#quoteUnobservable(label, rules, (rest) => interpretLabel(rest, ends, this.#context, { repeated }).rules)
       this.#reportGuess(label, rules)
+      this.#reportNotedReset(label, text, rules)
       for (const part of unclear) this.#ask(label, part)
       return this.#withRules(label, rules)
     }
@@ -283,7 +292,10 @@ class StateInterpreter {
     return findPlace(label, this.#outline, conventions)
   }
 
-  /** Warns if an arrow's rule comes from its states alone, where the lab has other rules that fit them. */
+  /**
+   * Warns if an arrow's rule comes from its states alone although several would fit, as `pass` does for “looks fine”
+   * from Unhealthy to Healthy.
+   */
   #reportGuess(label: OutlineLabel, rules: readonly string[]): void {
     const { impliedCaveat, transition } = this.#context.vocabulary.conventions
     const { from, line, text, to = from } = label
@@ -293,7 +305,18 @@ class StateInterpreter {
     this.#diagnostics.warn(line, message, { parts: [{ from, to }], words: text })
   }
 
-  /** Quotes a label that gets one of its rules only from an event that the mechanism cannot observe. */
+  /** Warns if a state's note says “Reset on success”, and so suggests failures in a row, where its arrow counts any. */
+  #reportNotedReset(label: OutlineLabel, text: string, rules: readonly string[]): void {
+    const { from, line, to = from } = label
+    const note = findNoteLines(this.#diagnostics.source, from).find((each) => saysSuccessResets([each]))
+    if (!note || this.#context.vocabulary.isTask) return
+    const reset = interpretLabel(text, { ...this.#ends(label), resetsOnSuccess: true }, this.#context).rules
+    if (reset.length === 0 || reset.join() === rules.join()) return
+    const message = `“${label.text}” runs as “${rules[0]}”, which does not cover the note “${note.trim()}”.`
+    this.#diagnostics.warn(line, message, { parts: [{ from, to }], words: label.text, means: reset.join('; ') })
+  }
+
+  /** Quotes a label such as “holder crashes”, which gets its rule from an event that the mechanism cannot observe. */
   #quoteUnobservable(
     { from, line, text, to = from }: OutlineLabel,
     rules: readonly string[],
@@ -309,7 +332,7 @@ class StateInterpreter {
   }
 }
 
-/** Gives each conventional state its conventional rule, unless the design makes a decision there. */
+/** Gives each conventional state its usual rule, such as `call / reject` for Open, unless the design decides there. */
 export function addConventionalRules(
   outline: DiagramOutline,
   vocabulary: DesignVocabulary,
@@ -348,7 +371,7 @@ export function addConventionalRules(
   }
 }
 
-/** Rewrites a state diagram's informal labels as rules, and reports what each one runs as. */
+/** Rewrites a state diagram's labels as rules, such as “cooldown over” as `after openWait`, and reports each one. */
 export function interpretStateDiagram(
   outline: DiagramOutline,
   context: CompileContext,

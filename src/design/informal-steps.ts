@@ -5,7 +5,9 @@ import type { DiagramOutline, OutlineLabel } from './outline.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 import { readWords } from './words.ts'
 
-/** Gives a flowchart's steps, such as “Refill tokens”, the assignments that they describe. Rules with known names stay. */
+/**
+ * Gives a flowchart's steps, such as “Refill tokens”, the assignments that they describe. Rules with known names stay.
+ */
 export function interpretSteps(flow: DiagramOutline, context: CompileContext, diagnostics: DiagnosticCollector): void {
   const { conventions } = context.vocabulary
   const first = flow.start!.from

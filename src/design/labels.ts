@@ -12,7 +12,9 @@ import { labelLines } from '../machine/mermaid-text.ts'
 import { type DesignVocabulary, normalizeName } from './design.ts'
 import { toPlaceholder, type ValueScope } from './expression.ts'
 
-/** Returns source text in plain words, if the lab has them. With `scope`, a slider becomes a placeholder for its value. */
+/**
+ * Returns source text in plain words, if the lab has them. With `scope`, a slider becomes a placeholder for its value.
+ */
 function say(source: string, phrases: Phrases, scope?: ValueScope): string | undefined {
   const clause = readClause(source, phrases)
   if (clause?.amount === undefined || splitQuantity(clause.amount)) return clause && sayClause(clause)
@@ -60,7 +62,10 @@ export function labelRule(
     .join(',<br/>')
 }
 
-/** Returns a rule as a clause in plain words, with settings by name. A box has only a condition, or only actions. */
+/**
+ * Returns a rule as a clause in plain words, with settings by name: “when a call fails, if at least 3 failed in a row”.
+ * A box has only a condition, or only actions.
+ */
 export function sayRule(
   { event, guard, actions }: RuleText,
   wording: DesignWording,
@@ -88,13 +93,18 @@ export function sayRule(
 
 const capitalize = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1)
 
-/** Returns a flowchart question in plain words, or as it is written if the lab has none for it. */
+/**
+ * Returns a flowchart's question in plain words, such as “CPU is more than 80%?” for `CPU > 80%?`, or as it is written
+ * if the lab has none for it.
+ */
 export function labelQuestion(label: string, wording: DesignWording): string {
   const said = sayGuard(labelLines(label).join(' ').replace(/\?$/, ''), wording)
   return said ? `${capitalize(said)}?` : label
 }
 
-/** Returns a flowchart step with its actions in plain words. `actionsOf` returns the actions in one line of the label. */
+/**
+ * Returns a flowchart step with its actions in plain words. `actionsOf` returns the actions in one line of the label.
+ */
 export function labelStep(
   label: string,
   { actions }: DesignWording,

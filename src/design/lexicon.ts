@@ -15,7 +15,7 @@ const COMMON: readonly Entry[] = [
     evaluate result status state true yes single once auto automatic automatically immediate immediately trigger
     event signal condition met need system service client caller request req call incoming arrive normal ms s sec
     second m minute h hr hour percent decide decision should can we what how type value only no not non
-    never without`,
+    never without each every`,
   ],
   [
     /[<>]|after/,
@@ -121,7 +121,7 @@ const BY_SLOT: Readonly<Record<string, readonly Entry[]>> = {
     [
       ANY_RULE,
       `node peer member heartbeat ping probe ack direct indirect both message gossip response reply answer contact
-      swim suspect suspicion health`,
+      swim suspect suspicion health counter increase update`,
     ],
     [/silent/, 'silence within expire'],
     [

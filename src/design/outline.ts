@@ -49,7 +49,9 @@ export interface OutlineLabel extends SourceLine, Worded {
   /** For a flowchart edge: its original label, and the line that holds its condition. */
   readonly caption?: string
   readonly conditionLine?: number
-  /** For a flowchart edge: what it asks. Both edges of “Tokens left?” have `tokens >= cost`, which No's rule negates. */
+  /**
+   * For a flowchart edge: what it asks. Both edges of “Tokens left?” have `tokens >= cost`, which No's rule negates.
+   */
   readonly asks?: string
   /** The tests that must last which its words stand for. */
   readonly lasting?: readonly LastingTest[]
@@ -71,7 +73,9 @@ export interface DiagramOutline {
   readonly isDerived?: boolean
   /** For a derived machine: the flowchart's edges that it accounts for, each with a rule that it runs as. */
   readonly sources?: readonly OutlineLabel[]
-  /** For a derived machine: its flowchart, and an arrow for each pair of connected states, with the words on the way. */
+  /**
+   * For a derived machine: its flowchart, and an arrow for each pair of connected states, with the words on the way.
+   */
   readonly flow?: DiagramOutline
   readonly paths?: readonly OutlineLabel[]
   /** Text outside the flow: nodes that no edge touches, and prose on the initial transition. */

@@ -47,7 +47,10 @@ function getPriority({ fix, idle, isWarning, question, runsAs, severity }: Diagn
   return severity === 'stops' ? 0 : fix || question ? 1 : 2
 }
 
-/** `isDefeated` is true for a flowchart that, as it was read, cannot do its job. Any other warning leaves a valid result. */
+/**
+ * `isDefeated` is true for a flowchart that, as it was read, cannot do its job. Any other warning leaves a valid
+ * result.
+ */
 type Reading = ParsedDesign & { readonly isDefeated?: boolean }
 
 /**
@@ -77,7 +80,9 @@ function isolateDiagram(text: string, { linesBefore, source }: FencedDiagram): s
     .join('\n')
 }
 
-/** A design without a version marker is read literally if that finds no fault, so that saved designs keep their results. */
+/**
+ * A design without a version marker is read literally if that finds no fault, so that saved designs keep their results.
+ */
 function parseVersion(text: string, vocabulary: DesignVocabulary, scope: ValueScope): ParsedDesign {
   const version = declaredVersionOf(text) ?? (listAnswers(text).length > 0 ? 2 : undefined)
   const parsed = parseAs(version === 2, text, vocabulary, scope)

@@ -1,6 +1,5 @@
 import { formatTimestamp, type Millis } from '../base/units.ts'
-import type { Caption } from '../contract/caption.ts'
-import { type CaptionTone, defineCaption, defineResponse, isCalm } from '../contract/caption.ts'
+import { type Caption, type CaptionTone, defineCaption, defineResponse, isCalm } from '../contract/caption.ts'
 import type { DesignReport } from '../contract/design/design-slot.ts'
 import { nameVariable } from '../contract/design/design-wording.ts'
 import { formatTemplateValue } from '../contract/display/text.ts'
@@ -37,7 +36,10 @@ const listNotes = (driver: AnyDriver, design: Design, isCode: boolean): Readonly
     }),
   )
 
-/** Lists a design's variables, and the readings that its conditions compare. A flag such as `valid` lasts for only one event. */
+/**
+ * Lists a design's variables, and the readings that its conditions compare. A flag such as `valid` lasts for only one
+ * event.
+ */
 function listWatched({ states, variables }: Design): readonly NamedValue[] {
   const rules = states.flatMap((state) => [...state.arrows, ...state.rules])
   return [

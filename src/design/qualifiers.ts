@@ -42,7 +42,10 @@ const RESTATED_DENIALS: readonly (readonly [words: RegExp, term: RegExp])[] = [
     /ack|respon|repl|answer|heart|ping|contact|ok\b|health|succe|pass|ready|reach|avail|recover|receiv|error$/,
     /^(?:fail|timeout|silent|no answer)/,
   ],
-  [/ack|respon|repl|answer|heart|ping|contact|refut|recover|renew|exten|refresh|releas|unlock|alive|own/, /^after/],
+  [
+    /ack|respon|repl|answer|heart|ping|contact|refut|recover|renew|exten|refresh|releas|unlock|alive|own|update/,
+    /^after/,
+  ],
   [/fail|err|exception|time ?out|issue|problem/, /^(?:succe|pass|alive|renewed)|errors </],
   [/held|locked|owner|holder|exist|conten|taken/, /^acquire/],
   [/expir|elaps/, /^(?:extend|release)/],
@@ -63,7 +66,9 @@ export const findException = (text: string): string | undefined =>
 const isKept = (table: typeof QUALIFIERS, phrase: string, rules: readonly string[]): boolean =>
   table.some(([words, term]) => words.test(phrase) && rules.some((rule) => term.test(rule)))
 
-/** Returns a denial without which the label would run the same, such as “not timeouts” in “5 failures, not timeouts”. */
+/**
+ * Returns a denial without which the label would run the same, such as “not timeouts” in “5 failures, not timeouts”.
+ */
 const findIdleDenial = ({ readsAlike, rules, text }: ReadCondition): string | undefined =>
   listDenials(text).find(
     (denial) => !isKept(RESTATED_DENIALS, denial, rules) && readsAlike(text.replace(denial, affirmDenied(denial))),

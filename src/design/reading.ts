@@ -95,7 +95,10 @@ function draftState(read: ReadDesign, box: OutlineState): RowDraft {
 
 type BoxReading = Pick<RowDraft, 'rules' | 'text'>
 
-/** Reads the edges that answer one question, or the one edge that has a condition as its label. */
+/**
+ * Reads the edges of one question, or one edge with a condition as its label. “Tokens left?” gives `tokens >= cost`,
+ * and a question that is not simulated gives “always yes” or “always no”.
+ */
 function readBranches({ design, outline, vocabulary }: ReadDesign, edges: readonly OutlineLabel[]): BoxReading {
   const isOwn = ({ caption, from }: OutlineLabel): boolean =>
     edges.some((edge) => edge.from === from && edge.caption === caption)
@@ -182,7 +185,10 @@ function listDrafts(read: ReadDesign): readonly RowDraft[] {
   ]
 }
 
-/** A flowchart that runs as a state machine has the lists of that machine's parts, and any other may become one. */
+/**
+ * Returns what the lists offer for a flowchart's boxes, such as “the call failed” and “open the circuit”. Choosing one
+ * of those makes the flowchart run as a state machine.
+ */
 function listBoxWording({ outline, vocabulary: { conventions, wording } }: ReadDesign): DesignWording {
   const { actions, conditions } = conventions.boxes ?? {}
   return {
@@ -206,7 +212,9 @@ function spellLasting(guard: string, { labels }: ReadDesign['outline']): string 
   return found ? `${found.test} and that has been true for ${found.duration}` : guard
 }
 
-/** Returns rules in plain words, and tells alike ones together: “when a check fails or when a check times out, if …”. */
+/**
+ * Returns rules in plain words, and tells alike ones together: “when a check fails or when a check times out, if …”.
+ */
 function sayRules(
   { outline, scope, vocabulary }: ReadDesign,
   draft: Pick<RowDraft, 'kind' | 'rules'>,
@@ -222,7 +230,10 @@ function sayRules(
     .join(' or ')
 }
 
-/** A box that does nothing is unread if that has drawn a warning. A warning at the first box is about the whole flowchart. */
+/**
+ * A box that does nothing is unread if that has drawn a warning. A warning at the first box is about the whole
+ * flowchart.
+ */
 function isUnread(
   { outline }: ReadDesign,
   { isAnswered, kind, part, rules }: RowDraft,

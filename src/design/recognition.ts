@@ -17,7 +17,9 @@ const isSpecific = (rule: string): boolean =>
 const isRecognized = ({ kind, rules, status }: ReadingRow): boolean =>
   kind !== 'state' && status !== 'unread' && rules.some(isSpecific)
 
-/** Counts the arrows and boxes that the lab could read. A diagram without a reading or a fault consists of its rules. */
+/**
+ * Counts the arrows and boxes that the lab could read. A diagram without a reading or a fault consists of its rules.
+ */
 function countReadParts({ diagnostics, parts, reading }: ParsedDesign): number {
   if (reading) return reading.rows.filter(isRecognized).length
   const isFaulty = diagnostics.some(({ isWarning, severity }) => isWarning || severity !== 'note')

@@ -58,12 +58,13 @@ function proposeForQuestion({ design, outline, vocabulary }: ReadDesign, { part 
   return branch === undefined ? undefined : overloaded?.[branch ? 'ifYes' : 'ifNo']
 }
 
-/** An unread step at the end of a path, such as “Raise an exception”, may be the decision. */
+/** An unread step after the last question, such as “Raise an exception”, may be the decision. */
 function proposeForStep(
   { outline, vocabulary: { conventions } }: ReadDesign,
   { part, words }: ReadingRow,
 ): string | undefined {
-  const isLast = new FlowGraph(outline).onward(part.from).length === 0
+  const graph = new FlowGraph(outline)
+  const isLast = graph.follow(part.from).every((name) => graph.onward(name).length < 2)
   return isLast && !findDecision(conventions, words) ? conventions.overloaded?.decision : undefined
 }
 

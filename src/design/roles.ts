@@ -5,7 +5,9 @@ import type { DiagramOutline, OutlineState } from './outline.ts'
 import type { CompileContext } from './rule.ts'
 import { readWords, type Words } from './words.ts'
 
-/** Returns the conventional state that a state stands for: by its arrows if they settle it, and otherwise by its name. */
+/**
+ * Returns the conventional state that a state stands for: by its arrows if they settle it, and otherwise by its name.
+ */
 export const roleOf = ({ label, name, role }: OutlineState, conventions: Conventions): string | undefined =>
   role ?? findConventionalState(conventions, name, label)
 
@@ -33,7 +35,10 @@ const toArrow = (words: Words, from: string | undefined, to: string | undefined)
   resetsOnSuccess: false,
 })
 
-/** Returns the state for each role of a graph, if the diagram has all of its arrows, in only one way, and no further states. */
+/**
+ * Returns the state for each role of a graph, if the diagram has all of its arrows, in only one way, and no further
+ * states.
+ */
 function matchGraph(
   graph: StateGraph,
   outline: DiagramOutline,

@@ -26,7 +26,7 @@ export interface CompileContext {
 
 const COMPARISON = /[<>=≤≥≠]/
 
-/** Splits text at separators that are outside all brackets. */
+/** Splits text at separators outside all brackets: `a = min(1, 2), b = 3` has two pieces. */
 function splitTopLevel(text: string, separator: string): string[] {
   const found = ['']
   let depth = 0
@@ -41,7 +41,7 @@ function splitTopLevel(text: string, separator: string): string[] {
 
 const aliasCache = new WeakMap<DesignVocabulary['phrases'], ReadonlyMap<string, string>>()
 
-/** Returns the rule that an informal phrase is an alias for. */
+/** Returns the rule that a phrase is an alias for, such as `after openWait` for “Recovery timeout”. */
 export function resolveAlias(words: string, { phrases }: DesignVocabulary): string | undefined {
   if (!aliasCache.has(phrases)) {
     const entries = Object.entries(phrases).flatMap(([rule, all]) =>
@@ -53,10 +53,10 @@ export function resolveAlias(words: string, { phrases }: DesignVocabulary): stri
   return aliasCache.get(phrases)!.get(normalizeName(words))
 }
 
-/** Returns the event and guard of a rule. */
+/** Returns the event and guard of a rule: `call [in flight >= 1]` of `call [in flight >= 1] / reject`. */
 export const getRuleHead = (label: string): string => splitTopLevel(label, '/')[0] ?? ''
 
-/** Returns the source text of each action in a rule. */
+/** Returns the source text of each action in a rule: `allow` and `n += 1` of `call / allow, n += 1`. */
 export const splitActions = (label: string): readonly string[] =>
   splitTopLevel(splitTopLevel(label, '/').slice(1).join(' / '), ',').filter((action) => action !== '')
 
@@ -90,7 +90,7 @@ export function splitRule(label: string, vocabulary: DesignVocabulary): RuleText
   return { event: head.slice(0, open).trim(), guard: head.slice(open + 1, -1).trim(), actions }
 }
 
-/** Parses an assignment into its variable and value expression. Returns undefined for other actions. */
+/** Parses an assignment into its variable and value: `n += 2` into `n` and `n + (2)`. Undefined for other actions. */
 export function parseAssignment(action: string): readonly [name: string, value: string] | undefined {
   const [, source, sign, value, step] = /^([\p{L}_][\p{L}\d_ ]*)(?:([-+*]?)=(?!=)(.*)|(\+\+|--))$/u.exec(action) ?? []
   const name = source?.trim()

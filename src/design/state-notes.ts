@@ -11,7 +11,10 @@ import {
 const isDecision = ({ actions, trigger }: DesignRule): boolean =>
   trigger === DECISION_EVENT && actions.some((action) => 'answer' in action)
 
-/** Writes a rule on one line. A decision needs no event, because only one event asks for it. */
+/**
+ * Writes a rule on one line, such as “on entry: add an instance”. A decision needs no event, because only one event
+ * asks for it.
+ */
 function sayRule(rule: DesignRule): string {
   const [event, ...clauses] = rule.label.split(',<br/>')
   const trigger = rule.trigger === ENTRY ? 'on entry' : rule.trigger === EXIT ? 'on exit' : event
@@ -23,8 +26,8 @@ function sayRule(rule: DesignRule): string {
 }
 
 /**
- * Returns what a state does apart from its arrows, one rule to a line, ending with its default decision if that can apply.
- * A slider appears as a `{name}` placeholder.
+ * Returns what a state does apart from its arrows, one rule to a line, ending with its default decision if that can
+ * apply. A slider appears as a `{name}` placeholder.
  */
 export function describeRules(design: Design, index: number, { answers, wording }: DesignVocabulary): string {
   const { arrows, initial, rules } = design.states[index]!
@@ -33,9 +36,13 @@ export function describeRules(design: Design, index: number, { answers, wording 
   const own = rules.filter(({ from, label }) => from === index && !isBookkeeping(label))
   const [usual = ''] = Object.keys(answers)
   const usesDefault = initial === index && decisions.every(({ guard }) => guard)
-  const decidesOnEntry = own.some(
-    ({ actions, trigger }) => trigger === ENTRY && actions.some((each) => 'answer' in each),
-  )
+  // A scaling arrow acts on the way in, as an entry rule does.
+  const decidesOnEntry =
+    own.some(({ actions, trigger }) => trigger === ENTRY && actions.some((each) => 'answer' in each)) ||
+    design.arrows.some(
+      ({ actions, to }) =>
+        to === index && actions.some((each) => 'answer' in each && answers[each.answer]!.amount !== undefined),
+    )
   const lines = [
     ...(index === design.initial && design.setupLabel ? [`at the start: ${design.setupLabel}`] : []),
     ...own.map((rule) => (isDecision(rule) && !rule.guard && !rule.isElse ? otherwise : '') + sayRule(rule)),

@@ -100,7 +100,9 @@ class OutcomeCheck {
     this.#diagnostics.warn(line, message, { parts: [{ from: name }] })
   }
 
-  /** Reports a step that names a failure but lets the event through, and a log entry that is the only one to intervene. */
+  /**
+   * Reports a step that names a failure but lets the event through, and a log entry that is the only one to intervene.
+   */
   #checkStep(index: number): void {
     const { initial, states } = this.#design
     const label = this.#labelOf(index)
@@ -137,7 +139,10 @@ class OutcomeCheck {
     )
   }
 
-  /** Reports a state whose notes and loops name decisions, but not its own, as “drops items” in Throttled. True if it did. */
+  /**
+   * Reports a state whose notes and loops name decisions, but not its own, as “drops items” in Throttled. True if it
+   * did.
+   */
   #checkDescription(index: number): boolean {
     const { answers, line, name } = this.#design.states[index]!
     const stated = this.#texts

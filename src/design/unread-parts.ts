@@ -9,7 +9,9 @@ import type { DiagramOutline, OutlineLabel, OutlineState } from './outline.ts'
 import { anyOf, toPlainWords } from './plain-words.ts'
 import { readWords } from './words.ts'
 
-/** Steps that the lab carries out around every decision: it delivers the event, measures, and keeps the mechanism's data. */
+/**
+ * Steps that the lab carries out around every decision, such as “Receive request”, “Collect metrics” and “Get bucket”.
+ */
 const ROUTINE_STEPS = anyOf(
   /\b(?:get|read|fetch|load|look ?up|query|check|collect|monitor|measure|observe|poll|scrape|evaluat|analy[sz]|compar)/,
   /\b(?:calculat|comput|extract|identif|parse|receiv|arriv|incoming|start|init|creat|validat|updat|record|log\b|keep)/,
@@ -53,7 +55,10 @@ class FlowAudit {
     for (const edge of this.#graph.edges) this.#auditBranch(edge)
   }
 
-  /** A labeled arrow out of a step is taken, or shows routine work beside the flow. */
+  /**
+   * Warns about a labeled arrow out of a step that is never taken, such as “Guest”, unless it shows routine work beside
+   * the flow.
+   */
   #auditBranch(edge: OutlineLabel): void {
     const { caption = '', from, inert, line, to = from } = edge
     const { label, shape } = this.#flow.boxes.get(from)!
@@ -82,7 +87,10 @@ class FlowAudit {
     return [...this.#open].filter((each) => this.#decisionAt(each) && this.#graph.follow(each).indexOf(name) > 0)
   }
 
-  /** A question is tested, or it concerns what happens to an event after it was let through. */
+  /**
+   * Describes a question that is not tested, such as “Signed in?”. One about what happens to an event after it was let
+   * through, such as “Cache hit?”, needs no warning.
+   */
   #auditQuestion({ name }: OutlineState): string | undefined {
     const branches = this.#graph.leaving(name)
     if (branches.some(({ inert }) => inert === 'ignored')) return undefined
@@ -98,7 +106,10 @@ class FlowAudit {
       : undefined
   }
 
-  /** A step runs as a rule, is routine, or spells out a decision on its path. */
+  /**
+   * Describes a step such as “Apply exemptions”, which is no rule, is not routine, and spells out no decision on its
+   * path.
+   */
   #auditStep({ label, name }: OutlineState): string | undefined {
     const { answers, conventions } = this.#vocabulary
     const later = this.#graph.follow(name)

@@ -10,7 +10,9 @@ import { findDroppedQualifier, findException } from './qualifiers.ts'
 import { resolveAlias } from './rule.ts'
 import { listQuantities, readWords, toMillis, type Words } from './words.ts'
 
-/** A clause that says what follows from a transition, and does not narrow its condition. */
+/**
+ * A clause that says what follows from a transition, such as “restart the timer”, and does not narrow its condition.
+ */
 const SIDE_EFFECT = anyOf(
   /^(?:reset|(?:re)?start|clear|increment|set|log|notify|emit|record|report|send|alert|mark|update|broadcast)s?\b/,
   /^(?:add|remove|eject|close|(?:re ?)?open|trip|resume|pause|stop|allow|reject|signal|apply|wait another|wait again)\b/,
@@ -22,9 +24,12 @@ const COUNTER_RESET = /(?<=[,(/>[] ?|\\n)[\w. ]+= ?0(?![.\d])/g
 const ARITHMETIC = /(?<=[<>≤≥]=? ?)[\w.%]+(?: ?[+*×] ?| - )[\w.%]+/
 /** The arguments in “acquire(key, owner)”. */
 const ARGUMENTS = /(?<=\w)\([^()<>]*\)/g
-/** Phrases whose words mean something else apart. */
+/** Phrases whose words mean something else apart: “no errors” denies nothing that its rule would have to cover. */
 const IDIOMS = /\bmore than|\bor more|\bno (?:more )?(?:errors?|failures?)|\b1 consecutive/g
-/** Words that contradict a rule without a condition. Any others describe the step that such an arrow completes. */
+/**
+ * Words that contradict an arrow which is always taken, such as “after the cooldown”. Others, such as “request”, only
+ * describe it.
+ */
 const WAITS = /grace period|delay|cool|quorum|majority|(?<!check )\b(?:if|when|unless|until)\b/i
 const DENIED_EXPIRY = /\b(?:not|never) (?:yet )?(?:expir|elaps)\w*/
 
@@ -33,7 +38,10 @@ const COUNTED_NOUNS = anyOf(
   /req|token|fail|error|succe|pass|probe|check|miss|time|attempt|retr|consec|call|item|message|round/,
   /instance|pod|replica/,
 )
-/** Limits that often equal another number of their diagram by chance, each with the term of a rule that sets it. */
+/**
+ * Limits such as “Max 3 pods”, whose number another rule may have by chance, each with the term of a rule that really
+ * sets it.
+ */
 const BOUNDS: readonly (readonly [words: RegExp, term: RegExp])[] = [
   [/\b(?:min|max)\w* (?:\d+ )?(?:instance|replica|pod)/, /instances [<>-]|- instances/],
   [/\b(?:allow|permit|let)\w* \D*\d+ (?:\w+ )?(?:call|request|probe)s$/, /in flight|calls|requests|used|admissions/],
@@ -44,8 +52,8 @@ const FORMULA_PATTERN = /\bceil\b|=.*[\w)] ?[*×] ?[\w(]/
 const normalize = (quantity: string): string => (quantity.includes(' ') ? `${toMillis(quantity)} ms` : quantity)
 
 /**
- * False for a number that names something (“Step 2”, “200 Success”), for a sample value (“CPU: 85%”, “Typical: 5 s”) and for
- * the ends of a range (“3 to 5”).
+ * False for a number that names something (“Step 2”, “200 Success”), for a sample value (“CPU: 85%”, “Typical: 5 s”)
+ * and for the ends of a range (“3 to 5”).
  */
 function isSetting(quantity: string, text: string): boolean {
   if (/^(?:default|typical|example)/.test(text)) return false
@@ -71,7 +79,7 @@ function findUnused(quantities: readonly (string | undefined)[], rules: readonly
   return quantities.find((each) => each && !used.includes(normalize(each)))
 }
 
-/** Returns a comparison or a denial that the rules lack, although they may account for each of its words. */
+/** Returns a second comparison that the rules lack, such as “age < 9”, or the “not expired” that a timeout ignores. */
 function findLostTest({ text }: Words, rules: string): string | undefined {
   const comparisons = text.match(/[a-z][a-z ]*[<>]=? ?[\w.%]+/g) ?? []
   const tests = rules.match(/[<>]|after/g)?.length || 1
@@ -88,7 +96,7 @@ function listOwnRules({ kind, line, part, text }: DrawnText, rules: readonly Out
   return own.filter((rule) => WAITS.test(text) || !/\[(?:else)?\]$/.test(rule.text.trim()))
 }
 
-/** Returns what a part would run as if it had other words. The result is only for comparing two wordings. */
+/** Returns what a part would run as with other words, to tell whether “not full” and “full” run differently. */
 function readAs(read: ReadDesign, { from, to }: DrawnPart, text: string): string {
   const { outline } = read
   const { conventions } = read.vocabulary
@@ -135,7 +143,9 @@ function findUncovered(
   })
 }
 
-/** Describes an exception in a box or a note that names a decision, as in “Reject only writes”, unless a guard has it. */
+/**
+ * Describes an exception in a box or a note that names a decision, as in “Reject only writes”, unless a guard has it.
+ */
 function describeException({ outline, vocabulary }: ReadDesign, { kind, part, text }: DrawnText): string | undefined {
   const decision = kind === 'condition' || part.to ? undefined : findDecision(vocabulary.conventions, text)
   const isGuarded = outline.labels.some((rule) => rule.from === part.from && !rule.to && rule.text.includes('['))

@@ -6,7 +6,9 @@ import type { DiagnosticCollector } from './diagnostics.ts'
 const reads = (value: CompiledValue | undefined, { name }: NamedValue): boolean =>
   value?.names?.some((other) => other.name === name) ?? false
 
-/** Returns the one value that the assignments can give a variable, which starts at 0. Undefined if there may be more. */
+/**
+ * Returns the one value that the assignments can give a variable, which starts at 0. Undefined if there may be more.
+ */
 function findOnlyValue(design: Design, variable: NamedValue, values: readonly CompiledValue[]): number | undefined {
   if (values.some(({ names }) => names?.some(({ name }) => name !== variable.name))) return undefined
   const assignFrom = (current: number): readonly number[] =>
@@ -48,7 +50,10 @@ function describeFault(design: Design, rules: readonly DesignRule[], index: numb
   )
 }
 
-/** Reports the variables that rules assign in vain: a time that nothing uses, or a value that is never set or never changes. */
+/**
+ * Reports the variables that rules assign in vain: a time that nothing uses, or a value that is never set or never
+ * changes.
+ */
 export function lintVariables(design: Design, wording: DesignWording, diagnostics: DiagnosticCollector): void {
   // In a flowchart, a question that has no arrows yet reads its variable without being a rule.
   if (design.flowchart) return

@@ -6,11 +6,11 @@ export type ComparisonSign = '>' | '>=' | '<' | '<='
 
 /** What an informal label says. Quantities are written as the design language writes them, such as "30 s" or "50%". */
 export interface Words {
-  /** The label in lower case, with identifiers split into words and markup removed. */
+  /** The label in lower case, without markup: “failure count >= 5” for `failureCount ≥ 5`. */
   readonly text: string
   /** The first outcome that the label mentions. "No errors" is a success. */
   readonly outcome: NamedOutcome | undefined
-  /** The first outcome before negation: what a count or rate in the label measures. */
+  /** The first outcome before negation, which is what a count or rate measures: a failure in “no errors”. */
   readonly measured: NamedOutcome | undefined
   readonly count: string | undefined
   readonly percent: string | undefined
@@ -23,17 +23,17 @@ export interface Words {
   readonly sample: string | undefined
   /** The number of results in "minimum 10 calls". */
   readonly minimum: string | undefined
-  /** Every quantity in the label. A rule that omits one would change the label's meaning. */
+  /** Every quantity in the label, such as `5` and `60 s`. A rule that omits one would change the label's meaning. */
   readonly quantities: readonly string[]
   readonly comparison: ComparisonSign | undefined
   /** True for "below the threshold", "not reached" and "still cooling down". */
   readonly isBelow: boolean
   readonly isConsecutive: boolean
   readonly isRate: boolean
-  /** True if the label refers to a limit or to several occurrences. */
+  /** True if the label refers to a limit or to several occurrences, as “too many errors” does. */
   readonly isThreshold: boolean
   readonly isTimer: boolean
-  /** True for an operator's action. */
+  /** True for an operator's action, such as “manual reset”. */
   readonly isManual: boolean
 }
 
@@ -71,7 +71,7 @@ const SAMPLE = new RegExp(String.raw`(?:${BEFORE_SAMPLE.source})(\d+)(?= ?(?:${A
 const TIME_UNITS = 'ms|millis(?:econds?)?|s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?'
 const QUANTITY = new RegExp(String.raw`(?<![\p{L}\d.])(\d+(?:\.\d+)?) ?(%|percent|(?:${TIME_UNITS})\b)?`, 'gu')
 
-/** Spells numbers as digits, and removes those that are not quantities: HTTP statuses and counter resets. */
+/** Spells numbers as digits, and removes HTTP statuses and counter resets: “five 503s” becomes “5 errors”. */
 const normalizeNumbers = (text: string): string =>
   text
     .replace(new RegExp(String.raw`\b(?:${NUMBER_WORDS.join('|')})\b`, 'g'), (word) => `${NUMBER_WORDS.indexOf(word)}`)
@@ -107,7 +107,7 @@ export function toMillis(duration: string): number {
   return Number(value) * MILLIS_PER_UNIT[unit!]!
 }
 
-/** Lists the counts, percentages and durations in a text. */
+/** Lists the counts, percentages and durations in a text: `5` and `1 min` for “5 failures in 1 minute”. */
 export const listQuantities = (text: string): readonly string[] =>
   [...text.matchAll(QUANTITY)].map(([, value, unit]) => formatQuantity(value!, unit))
 

@@ -27,7 +27,10 @@ export interface DesignQuestion {
 /** Two readings do much the same if the smaller figure is at least this part of the larger. */
 const MIN_SIMILAR_RATIO = 0.75
 
-/** Returns the first row of the two runs' comparison that differs materially. So that table shows what a question quotes. */
+/**
+ * Returns the first row of the two runs' comparison that differs materially. So that table shows what a question
+ * quotes.
+ */
 function findMaterialRow(lab: AnyLab, own: RunOutcome, other: RunOutcome, repairs: boolean): ComparisonRow | undefined {
   const material = listComparisonRows(lab, own, other, []).filter(({ key, verdict }) => {
     const values = [own.figures[key]!, other.figures[key]!]

@@ -96,7 +96,7 @@ describe('a design that never does its job', () => {
     ],
     ['rate-limiting', 'A --> Q{Frei?}; Q -->|Yes| Forward; Q -->|No| R[Return 429]', 'Q "Frei?" means tokens >= cost'],
     ['backpressure', 'A --> Q{Voll?}; Q -->|Yes| R[Drop it]; Q -->|No| Enqueue', 'Q "Voll?" means size >= capacity'],
-    ['autoscaling', 'A --> Q{High CPU?}; Q -->|Yes| G[Grow]; Q -->|No| Keep', 'G "Grow" means add addStep'],
+    ['autoscaling', 'A --> Q{High CPU?}; Q -->|Yes| G[Grow] --> Log; Q -->|No| Keep', 'G "Grow" means add addStep'],
     ['autoscaling', '[*] --> Calm; Calm --> Big: CPU > 70%; Big --> Calm: after 60 s', 'Big means entry / add addStep'],
   ])('in %s first gets the question that repairs it (%#)', async (id, statements, answer) => {
     const [first] = await ask(id, draw(statements))
@@ -125,9 +125,17 @@ test('a planned leave may be no part of the detector, and its question names the
   ])
 })
 
-test('a limiter that waits for a token is told that this lab cannot', async () => {
-  const text = draw('A --> Q{Token left?}; Q -->|Yes| Forward; Q -->|No| W[Wait for a token]')
-  expect((await review('rate-limiting', text)).diagnostics[0]!.message).toContain('rejects a request at once')
+test.each([
+  ['Wait for a token', true],
+  ['Wait, then retry', true],
+  ['Block until refilled', true],
+  ['Return 429, wait 1 s', false],
+])('a limiter with the step “%s” is told that this lab cannot wait: %s', async (step, isTold) => {
+  const { diagnostics } = await review(
+    'rate-limiting',
+    draw(`A --> Q{Token left?}; Q -->|Yes| Forward; Q -->|No| W[${step}]`),
+  )
+  expect(diagnostics.some(({ message }) => message.includes('rejects a request at once'))).toBe(isTold)
 })
 
 test('only a box that sets nothing is folded', async () => {
@@ -179,5 +187,28 @@ describe('in task 5.2', () => {
   test('a state does not claim to keep the count that its arrow changes', async () => {
     const text = draw('[*] --> Stable; Stable --> ScalingUp: high load; ScalingUp --> Stable: instance added')
     expect((await review('autoscaling', text)).reading!.rows.at(-1)!.text).toMatch(/^add an instance on the way in/)
+  })
+})
+
+describe('a breaker', () => {
+  const breaker = (reopens: string, note = 'Counts failures') =>
+    draw(`[*] --> Closed; Closed --> Open: threshold reached; Open --> HalfOpen: timeout; HalfOpen --> Closed: success
+      HalfOpen --> Open: ${reopens}; note right of Closed; ${note}; end note`)
+
+  test.each(['test call fails (still in trouble)', 'probe fails and falls back'])(
+    'opens again at “%s”',
+    async (label) => {
+      expect((await review('circuit-breaker', breaker(label))).reading!.rows[3]!.rules).toEqual(['failure'])
+    },
+  )
+
+  test('whose note says that a success resets the count is offered failures in a row', async () => {
+    const findWarning = async (text: string) =>
+      (await review('circuit-breaker', text)).diagnostics.find(({ isWarning }) => isWarning)
+    expect(await findWarning(breaker('probe fails'))).toBeUndefined()
+    const text = breaker('probe fails', 'Reset on success')
+    const fixed = applyQuickFix(text, (await findWarning(text))!)
+    expect(fixed).toContain('"threshold reached" means failure [failures in a row >= failuresToOpen]')
+    expect(await findWarning(fixed)).toBeUndefined()
   })
 })

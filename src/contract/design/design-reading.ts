@@ -34,7 +34,10 @@ export interface ReadingRow extends Meaning {
     readonly question: string
     readonly own: string
     readonly other: Meaning
-    /** Says which other label a number was taken from. The editor always asks about such a guess. */
+    /**
+     * Such as ‘The 10 s comes from “renew every 10s”.’ The editor always asks about a guess that took another label's
+     * number.
+     */
     readonly borrowed: string | undefined
     /** True if it is worth asking about only if it makes an ineffective design work. */
     readonly isRepair: boolean
@@ -69,7 +72,7 @@ export function nameSubject({ from, to }: DrawnPart, words = ''): string {
   return `${from}${to === undefined ? '' : ` --> ${to}`}${quoted && ` "${quoted}"`}`
 }
 
-/** Returns the line that gives a part these rules. */
+/** Returns the line that gives a part these rules: `%% rule: Up --> Down "gone" means fail; timeout`. */
 export const writeAnswer = (subject: string, rules: readonly string[]): string =>
   `%% rule: ${subject} means ${rules.join('; ') || NOTHING}`
 

@@ -32,10 +32,10 @@ const SLOT = /^(.*?) (?:([<>]=?) )?\{(.*)\}$/
 const AMOUNT = /^ ?([<>]=?|==)? ?((?:(?! or )[-\w.% ])*)$/
 const QUANTITY = /^(-?[\d.]*) ?(ms|s|min|h|%)?$/
 
-/** Returns a phrase's source text with its initial amount. */
+/** Returns a phrase's source text with its initial amount: `size > 50` for `size > {50}`. */
 export const startPhrase = (key: string): string => key.replace(/[{}]/g, '')
 
-/** Returns a clause's source text. */
+/** Returns a clause's source text, such as `size >= 80`. */
 export function writeClause({ key, comparison, amount = '' }: Clause): string {
   const head = SLOT.exec(key)?.[1]
   return head === undefined ? key : `${head} ${comparison && `${comparison} `}${amount}`
@@ -47,10 +47,12 @@ export function splitQuantity(amount: string): { readonly number: string; readon
   return number === undefined ? undefined : { number, unit }
 }
 
-/** Chooses the singular or the plural forms of a phrase's words. */
+/** Chooses the singular or the plural forms of a phrase's words: “call is” or “calls are” for `[call is|calls are]`. */
 export const inflect = (words: string, isOne = false): string => words.replace(/\[(.*?)\|(.*?)\]/g, isOne ? '$1' : '$2')
 
-/** Finds the phrase that a piece of source text stands for. One without an amount takes precedence. */
+/**
+ * Finds the phrase that source text stands for: `size > {50}` for `size >= 80`. One without an amount takes precedence.
+ */
 export function readClause(source: string, phrases: Phrases): Clause | undefined {
   const text = source.replace('≥', '>=').replace('≤', '<=')
   const keys = Object.keys(phrases)
@@ -76,7 +78,7 @@ export const listComparisons = ({ key }: Clause): Phrases => ({
   '==': 'exactly',
 })
 
-/** Returns a clause in plain words. */
+/** Returns a clause in plain words, such as “the queue holds at least 80 items”. */
 export const sayClause = (clause: Clause): string =>
   [clause.before, listComparisons(clause)[clause.comparison], clause.amount, clause.after].filter(Boolean).join(' ')
 
@@ -97,7 +99,7 @@ export function groupActions(actions: readonly string[], phrases: Phrases): read
   return grouped
 }
 
-/** Returns a variable's name as the diagram's labels have it. */
+/** Returns a variable's name as the diagram's labels have it, such as “time of the last probe” for `lastProbe`. */
 export const nameVariable = (name: string, { variables = {} }: DesignWording): string =>
   Object.hasOwn(variables, name) ? variables[name]! : name
 

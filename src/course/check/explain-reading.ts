@@ -29,8 +29,8 @@ function listLooseBoxes({ parts }: DesignCheck): readonly string[] {
 }
 
 /**
- * Asks “Does “release” mean “when a client asks to release”? …”. It names neither the alternative nor its verdict, which
- * would give away the task's answer.
+ * Asks “Does “release” mean “when a client asks to release”? …”. It names neither the alternative nor its verdict,
+ * which would give away the task's answer.
  */
 const askAbout = ({ doubt, ends, text, words }: ReadingRow): string =>
   `Does ${words === '' ? `the arrow ${ends}` : `“${words}”`} mean “${text}”? ` +
@@ -39,7 +39,9 @@ const askAbout = ({ doubt, ends, text, words }: ReadingRow): string =>
 /** A box with one of these words only ends its flowchart, so there is nothing to ask. */
 const ENDING = /^(?:end|done|finish(?:ed)?|stop|return|start)$/i
 
-/** Returns the first label that was not understood. The learner may have meant the very thing that the diagram lacks. */
+/**
+ * Returns the first label that was not understood. The learner may have meant the very thing that the diagram lacks.
+ */
 const findUnread = ({ reading }: DesignCheck): ReadingRow | undefined => {
   const unread = reading?.rows.filter(
     ({ status, subject, words }) => status === 'unread' && subject && !ENDING.test(words),

@@ -30,7 +30,9 @@ function findGuard(words: Words, rises: boolean | undefined): string | undefined
   return backlogGuard(words) ?? loadGuard(words, rises) ?? guard
 }
 
-/** Returns the rule that keeps a lasting test's time. It reads the rule's text, which a `%% rule:` line may have given. */
+/**
+ * Returns the rule that keeps a lasting test's time. It reads the rule's text, which a `%% rule:` line may have given.
+ */
 function upkeep(rule: string): string | undefined {
   const [, guard, since] = /\[(.*) and min\(now - (\w+), in state/.exec(rule) ?? []
   return since && `evaluation [not ${guard}] / ${since} = now`

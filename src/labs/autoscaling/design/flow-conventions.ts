@@ -52,8 +52,8 @@ const STATED_LIMIT = new RegExp(
 )
 
 /**
- * Returns the limits of the fleet in “Max pods: 8” or “Min 2, max 10”. Beside an action or a time, a limit may be that of
- * one step. A maximum above the lab's own would not be reached.
+ * Returns the limits of the fleet in “Max pods: 8” or “Min 2, max 10”. Beside an action or a time, a limit may be that
+ * of one step. A maximum above the lab's own would not be reached.
  */
 export function limits(label: string): readonly StatedLimit[] {
   const { duration, namedPeriod, percent, text } = readWords(label)

@@ -68,6 +68,17 @@ function findOutcome({
   return to === 'Open' ? 'failure' : to === 'Closed' ? 'success' : undefined
 }
 
+/** Reads a label that names a result: a rate, a count, or too few failures for the breaker to open again. */
+function resultRules(arrow: InformalArrow, outcome: NamedOutcome): readonly string[] | undefined {
+  const { from, to, words } = arrow
+  if (words.isRate && (words.percent || !words.isConsecutive)) return [rateRule(arrow, words.measured ?? 'failure')]
+  if (!words.isBelow) return [countRule(arrow, outcome)]
+  if (words.measured !== 'failure' || from !== 'HalfOpen' || words.count) return undefined
+  // In “probe fails, still in trouble” and “probe fails and falls back”, nothing is below a threshold.
+  const isSingle = to === 'Open' && !words.isThreshold && !/below|under|less|fewer/.test(words.text)
+  return [isSingle ? outcome : rateRule(arrow, 'failure')]
+}
+
 function transition(arrow: InformalArrow): readonly string[] | undefined {
   const { from, isLoop, to, words } = arrow
   if (isLoop) return words.text === 'reset' ? ['reset'] : []
@@ -83,9 +94,7 @@ function transition(arrow: InformalArrow): readonly string[] | undefined {
   if (words.isTimer && isOnlyTime && from === undefined) return ['after openWait']
   const outcome = findOutcome(arrow)
   if (!outcome) return undefined
-  if (words.isRate && (words.percent || !words.isConsecutive)) return [rateRule(arrow, words.measured ?? 'failure')]
-  if (!words.isBelow) return [countRule(arrow, outcome)]
-  return words.measured === 'failure' && from === 'HalfOpen' && !words.count ? [rateRule(arrow, 'failure')] : undefined
+  return resultRules(arrow, outcome)
 }
 
 /** In a task, a label such as “try again” does not imply the wait before it. */

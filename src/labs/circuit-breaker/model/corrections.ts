@@ -57,4 +57,9 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'In a design, a label such as “5 consecutive failures within 60 s” now counts only failures in a row.',
     affects: (run) => run.hasDesign,
   },
+  {
+    semantics: 10,
+    description: 'In a design, a label such as “probe fails, still in trouble” now reopens the breaker at one failure.',
+    affects: (run) => run.hasDesign,
+  },
 ]

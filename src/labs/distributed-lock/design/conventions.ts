@@ -79,7 +79,9 @@ function findRole(entering: readonly InformalArrow[], leaving: readonly Informal
   return isRenewal && onlyReturns ? 'Passing' : undefined
 }
 
-/** Whether the lock checks the sender is in doubt unless the label says so. Outside a task, prose implies that it does. */
+/**
+ * Whether the lock checks the sender is in doubt unless the label says so. Outside a task, prose implies that it does.
+ */
 const doubt: Conventions['doubt'] = (rule, { words: { text } }) => {
   const [, event, check] = /^(release|extend)( \[valid\])?$/.exec(rule) ?? []
   if (!event || Boolean(check) !== ANYONE.test(text)) return undefined

@@ -44,7 +44,10 @@ function bucketOf(
   }
 }
 
-/** Interprets a test of the quota as a token bucket, or as a window if it or a step mentions one, or if it compares a count. */
+/**
+ * Interprets a test of the quota as a token bucket, or as a window if it or a step mentions one, or if it compares a
+ * count.
+ */
 function condition(
   words: Words,
   question: Words,
@@ -104,7 +107,9 @@ const TAKE = anyOf(
 const ELAPSED = String.raw`(?:\w*elapsed\w*|dt|δt|delta\w*|time\w*)`
 const RATE = String.raw`(\w*rate|refill|r|[\d.]+)`
 const EARNED = `(?:${ELAPSED}[*×]${RATE}|${RATE}[*×]${ELAPSED})`
-/** Such as `tokens += elapsed * rate`, without its spaces and in lower case. The rate and the capacity may be numbers. */
+/**
+ * Such as `tokens += elapsed * rate`, without its spaces and in lower case. The rate and the capacity may be numbers.
+ */
 const GAIN = new RegExp(String.raw`^tokens(?:\+=|=(?:min\((?:(\w+),)?)?tokens\+)\(?${EARNED}\)?(?:,(\w+))?\)?$`)
 
 /** Reads a step whose first line is a formula. It has a cap only if it, or a later line, is one. */
@@ -199,7 +204,12 @@ export const conventions: Conventions = {
   // The question maintains the bucket, unless a formula shows that the steps do.
   step: (label, steps, written) =>
     steps.some(({ text }) => /(?:^|, )tokens ?[-+]?= /.test(text)) ? step(label, steps, written) : undefined,
-  unsupportedCaveat: 'This lab allows or rejects a request at once. The traffic shaper’s lab lets packets wait.',
+  approximated: {
+    // In “429, wait 30 s”, it is the client that waits.
+    words:
+      /(?<!(?:reject|refus|den[iy]|drop|error|too many).*)\b(?:wait|delay|sleep|block until)(?!.*(?:reject|error))/,
+    reason: 'This lab allows or rejects a request at once. The traffic shaper’s lab lets packets wait.',
+  },
   unsupported: anyOf(
     /(?<=^|^(?:request|packet) )(?:queued?|enqueue|delay(?:ed)?|sleep)\b/,
     /^wait(?= for (?:a |next )?(?:token|refill)| \d| until|$)|(?<=^throttle\/)queue/,

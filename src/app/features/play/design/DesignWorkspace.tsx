@@ -69,7 +69,9 @@ const needsAction = ({ severity, fix, idle, isWarning, runsAs, variable }: Diagn
   variable !== undefined ||
   (fix !== undefined && runsAs === undefined)
 
-/** Divides the diagnostics between the table's rows and the list. A row replaces those that only say how it was read. */
+/**
+ * Divides the diagnostics between the table's rows and the list. A row replaces those that only say how it was read.
+ */
 function divideDiagnostics(diagnostics: readonly Diagnostic[], rows: readonly ReadingRow[]) {
   const isInRow = (diagnostic: Diagnostic): boolean => rows.some((row) => isAbout(diagnostic, row))
   const isReplaced = (diagnostic: Diagnostic): boolean => {
@@ -116,7 +118,10 @@ function useAskedRows({ lab, text, isTask, questioned }: Props, rows: readonly R
   return { asked, questions }
 }
 
-/** Edits a design on its diagram, in the table of how it was read, or as Mermaid source. The diagram is live while it runs. */
+/**
+ * Edits a design on its diagram, in the table of how it was read, or as Mermaid source. The diagram is live while it
+ * runs.
+ */
 export function DesignWorkspace(props: Props) {
   const { lab: plain, text, onChange, onRun, opensSource = false, isTask = false, expected, questioned } = props
   const lab = useMemo(() => (isTask ? withTaskReading(plain, props.task) : plain), [isTask, plain, props.task])
@@ -152,6 +157,7 @@ export function DesignWorkspace(props: Props) {
     <DiagnosticList
       diagnostics={diagnostics}
       showsLines={showsSource}
+      isInReading={pane === 'reading'}
       text={settled === text ? text : undefined}
       onChange={editor.setText}
       onAsk={design && edit}

@@ -24,13 +24,15 @@ interface Props {
   readonly text: string | undefined
   /** Whether the source and its line numbers are on screen. */
   readonly showsLines: boolean
+  /** Set beside the table, where no button needs to lead to it. */
+  readonly isInReading: boolean
   readonly onChange: (text: string) => void
   /** Opens the table for a question, or else the popover of a diagnostic's part. Undefined while the design cannot run. */
   readonly onAsk: ((diagnostic: Diagnostic) => void) | undefined
 }
 
 /** Lists a design's diagnostics with their quick fixes and questions. */
-export function DiagnosticList({ diagnostics, text, showsLines, onChange, onAsk }: Props) {
+export function DiagnosticList({ diagnostics, text, showsLines, isInReading, onChange, onAsk }: Props) {
   const list = useRef<HTMLUListElement>(null)
   const applyFix = (diagnostic: Diagnostic): void => {
     if (text !== undefined) onChange(applyQuickFix(text, diagnostic))
@@ -70,7 +72,7 @@ export function DiagnosticList({ diagnostics, text, showsLines, onChange, onAsk 
                 {diagnostic.fix.label}
               </button>
             )}
-            {nameEdit(diagnostic) && onAsk && (
+            {nameEdit(diagnostic) && onAsk && !(isInReading && diagnostic.question) && (
               <button
                 type="button"
                 className="button small"

@@ -14,8 +14,8 @@ function openInEditor({ design, lab }: RankedLab, others: readonly Destination[]
 }
 
 /**
- * Lists the labs that can run a Mermaid diagram, those that recognise most of it first. If none can, each has its editor.
- * `systems` are the builder's ways to read it.
+ * Lists the labs that can run a Mermaid diagram, those that recognise most of it first. If none can, each has its
+ * editor. `systems` are the builder's ways to read it.
  */
 export async function listDiagramDestinations(
   text: string,

@@ -30,7 +30,9 @@ function listDiagrams(text: string): readonly string[] {
 
 const byScore = (a: RankedLab, b: RankedLab): number => b.score - a.score
 
-/** Ranks the labs that can run a diagram of the text. If none can, all are ranked, so that an editor shows the error. */
+/**
+ * Ranks the labs that can run a diagram of the text. If none can, all are ranked, so that an editor shows the error.
+ */
 export function rankLabs(labs: readonly AnyLab[], text: string): readonly RankedLab[] {
   const diagrams = listDiagrams(text)
   const ranked = labs.flatMap((lab) => {

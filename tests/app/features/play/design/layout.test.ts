@@ -87,7 +87,7 @@ test('a state shows its rules in words, and its variable has a value', () => {
   expect(Object.values(notes)).toEqual([
     '• on entry: set the average CPU to 55%\n• an evaluation is due: update the average CPU\n' +
       '• otherwise: keep the instance count',
-    'keep the instance count',
+    'afterwards: keep the instance count',
     '• if the average CPU is more than 80%: add an instance\n• otherwise: keep the instance count',
   ])
   expect(values).toEqual({ 'average CPU': '55%' })

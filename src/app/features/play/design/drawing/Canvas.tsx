@@ -9,6 +9,7 @@ import { LiveDiagram } from '../../../../diagram/LiveDiagram.tsx'
 import { toRem } from '../../../../ui/text-scale.ts'
 import { useSteadyLayout } from '../layout/use-steady-layout.ts'
 import { listConcerned } from './drafts.ts'
+import { EnlargeButton } from './EnlargeButton.tsx'
 import { applyIntent, removeElement } from './edits.ts'
 import { createDesignFrames } from './frames.ts'
 import type { Scene } from './geometry.ts'
@@ -47,7 +48,9 @@ function useFocusReturn(canvas: RefObject<HTMLElement | null>, scene: Scene | un
   }, [canvas, scene, design, focus])
 }
 
-/** Returns the elements to mark. A drawing that is larger than its pane scrolls to the first that the table asks about. */
+/**
+ * Returns the elements to mark. A drawing that is larger than its pane scrolls to the first that the table asks about.
+ */
 function useMarks(
   canvas: RefObject<HTMLElement | null>,
   scene: Scene | undefined,
@@ -157,6 +160,7 @@ export function Canvas(props: Props) {
           Arrow keys move, Enter edits or adds an arrow, and Delete removes.
         </p>
       </div>
+      <EnlargeButton canvas={canvas} heights={heights} />
       <Legend lab={installed} subscribe={subscribe} />
       {editor.design && draft && (
         <Popover

@@ -84,7 +84,9 @@ export function lacksNumber({ trigger = '', conditions, actions }: Sentence, slo
   )
 }
 
-/** Lists phrases as choices. A state machine cannot use one that reads a variable which it never sets, and is told why. */
+/**
+ * Lists phrases as choices. A state machine cannot use one that reads a variable which it never sets, and is told why.
+ */
 function listChoices({ slot, parts }: EditedDesign, phrases: Phrases, reads: boolean): readonly Choice[] {
   const unset = Object.keys(slot.wording.actions)
     .flatMap((action) => ASSIGNMENT.exec(action)?.[1] ?? [])

@@ -24,8 +24,8 @@ export function describeDrawn(lab: AnyLab, parts: DrawnDesign['parts'], notes: D
 }
 
 /**
- * Lays out each version of a design with its boxes where they were in the one before. They start where they suit the design
- * `expected`, which leaves room for the arrows that are still to be drawn.
+ * Lays out each version of a design with its boxes where they were in the one before. They start where they suit the
+ * design `expected`, which leaves room for the arrows that are still to be drawn.
  */
 export function useSteadyLayout(
   lab: AnyLab,

@@ -5,7 +5,10 @@ import type { EditedDesign } from '../drawing/sentence.ts'
 const countProblems = ({ diagnostics }: DesignCheck): number =>
   diagnostics.filter(({ isWarning, severity }) => isWarning || severity !== 'note').length
 
-/** People draw states as a flowchart without questions. Returns its arrows as a state diagram, if that has fewer problems. */
+/**
+ * People draw states as a flowchart without questions. Returns its arrows as a state diagram, if that has fewer
+ * problems.
+ */
 export function toStateDiagram({ parts, slot, text }: EditedDesign): string | undefined {
   if (parts.kind !== 'flowchart' || parts.nodes.some(({ kind }) => kind === 'question')) return undefined
   const source = [
