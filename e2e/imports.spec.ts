@@ -108,22 +108,22 @@ test('a dropped configuration file opens in the lab that imports it', async ({ p
 })
 
 test('a stack trace that is pasted before the search has loaded is searched for', async ({ page }) => {
-  let loadSearch = (): void => undefined
-  const pasted = new Promise<void>((resolve) => {
-    loadSearch = resolve
-  })
-  await page.route('**/assets/*.js', async (route) => {
-    const response = await route.fetch()
-    if ((await response.text()).includes('finder-hits')) await pasted
-    await route.fulfill({ response })
+  const held = new Promise<() => Promise<void>>((resolve) => {
+    void page.route('**/assets/*.js', async (route) => {
+      const response = await route.fetch()
+      const load = () => route.fulfill({ response })
+      if ((await response.text()).includes('finder-hits')) resolve(load)
+      else await load()
+    })
   })
   await page.goto('./#/')
+  const loadSearch = await held
   await page.locator('.import-line').evaluate((line) => {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text/plain', 'CallNotPermittedException\n  at call (client.js)')
     line.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
   })
-  loadSearch()
+  await loadSearch()
   await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue(/^CallNotPermittedException at call/)
   await expect(page.getByRole('option').first()).toBeVisible()
   await page.unrouteAll({ behavior: 'ignoreErrors' })

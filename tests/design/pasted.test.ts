@@ -8,6 +8,7 @@ import { checkTask } from '../../src/course/check/task-check.ts'
 import { askAboutDesign } from '../../src/experiment/design-questions.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { loadCourseTasks } from '../../src/labs/task-catalog.ts'
+import { findLongestTimer } from '../../src/scenario/tune/incidents.ts'
 
 /** Builds a diagram from statements that are separated by semicolons or line breaks. */
 const draw = (statements: string): string =>
@@ -211,4 +212,8 @@ describe('a breaker', () => {
     expect(fixed).toContain('"threshold reached" means failure [failures in a row >= failuresToOpen]')
     expect(await findWarning(fixed)).toBeUndefined()
   })
+})
+
+test('the two test runs of a question, which differ in their design, can be compared', () => {
+  expect(findLongestTimer(lab, { design: 'a', cooldownUp: 9000 }, { design: 'b', cooldownUp: 1000 })).toBe(9000)
 })
