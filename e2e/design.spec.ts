@@ -138,7 +138,7 @@ test('a design link shows the first difference and a comparison, and renders its
   expect(await findViolations(page, '.design')).toEqual([])
   await button(page, 'Compare with the reference').click()
   await expect(page.locator('.without-picture > figcaption')).toHaveText([
-    'Your run: your design',
+    'Shared run: your design',
     /^With the reference/,
   ])
   await button(page, 'Expand').click()
