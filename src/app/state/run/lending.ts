@@ -21,7 +21,7 @@ interface Terms {
    * - `copies` shows frames from a worker of its own.
    * - `drafts` shows edits that are not final yet.
    * - `replaces` opens other runs, of any lab. What it survives happens to those, so an earlier borrower is not told.
-   * - `changes` edits the run in undo steps, or only plays it, so what it shows is the user's run, and there is nothing to return.
+   * - `changes` plays the user's own run, and may edit it in undo steps, so there is nothing to return.
    */
   readonly use: 'shows' | 'copies' | 'drafts' | 'replaces' | 'changes'
   /** Interruptions that end the loan without restoring the run, so the user continues from what is on screen. */

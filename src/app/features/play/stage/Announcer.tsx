@@ -17,9 +17,10 @@ const narrator = new Narrator()
 const WALKTHROUGH_DELAY = 12_000
 
 /** Adds the way to the walkthrough, whose button is many stops from the faults. */
-function listNotes({ frame, playing, speed }: Session): ReadonlyMap<string, string> {
+function listNotes({ frame, loan, playing, speed }: Session): ReadonlyMap<string, string> {
   const sinceFault = (frame?.position.time ?? 0) - (frame?.scenario.acts[0]?.at ?? Infinity)
-  const isDue = playing && sinceFault > WALKTHROUGH_DELAY * speed && document.querySelector('.walkthrough-button')
+  const isDue =
+    playing && !loan && sinceFault > WALKTHROUGH_DELAY * speed && document.querySelector('.walkthrough-button')
   const way = usePreferences.getState().singleKeys ? 'press 0' : 'go to the top of the page'
   const text = isDue ? `To hear what happened step by step, ${way} and choose Skip to walkthrough.` : ''
   return new Map([...narratedNotes, ['walkthrough', text]])
