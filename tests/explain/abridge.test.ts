@@ -92,6 +92,11 @@ describe('a repeated event', () => {
   test('keeps its beat in the main chapter', () =>
     expect(tell([first, second], { mainChapter: 1 }).beats).toHaveLength(7))
 
+  test('can be a harm', () =>
+    expect(tell([[action, harm('It crashed.'), calm], second]).chapters[1]!.folded).toBe(
+      'Repeated meanwhile: It crashed.',
+    ))
+
   test('can have another subject', () =>
     expect(
       tell([
@@ -116,6 +121,7 @@ describe('an outcome before the story’s end', () => {
 
   test.each<[string, readonly Draft[], Parameters<typeof tell>[1], number, string?]>([
     ['is left out if it is harmless', [response('It recovered.'), calm], {}, 2],
+    ['is left out if it is idle', [response('It recovered.'), { ...calm, tone: 'idle' }], {}, 2],
     ['stays in a story with one fault', [response('It recovered.'), calm], { mainChapter: null }, 3],
     ['stays if harm was counted', [response('It recovered.'), calm], { harmTimes: [100] }, 3],
     ['stays if it ends a harmful event', [harm('It failed.'), calm], {}, 3],
