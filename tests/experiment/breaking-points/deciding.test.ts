@@ -36,6 +36,7 @@ test.each<[string, string, Parameters<typeof findWith>[1], ParamValues]>([
   ['a switch does', 'outliers', (params) => params['outliers'] === true && 'held', { outliers: false }],
   ['nothing changes', 'livePeriod', () => false, {}],
   ['only one trial is reversed', 'livePeriod', (_, __, trial) => trial === 0 && 'broke', {}],
+  ['two trials are reversed', 'livePeriod', (_, __, trial) => trial < 2 && 'broke', { livePeriod: 2000 }],
   ['the outcome only becomes unclear', 'livePeriod', () => 'unclear', {}],
   ['the setting is not in use', 'startupPeriod', () => 'broke', {}],
   ['the setting is 0', 'liveDelay', () => 'broke', {}],
