@@ -31,6 +31,9 @@ export interface Trial<V extends ParamValues = ParamValues> {
   readonly harm?: Condition
 }
 
+/** `unclear` is a harm that falls short of the failure. */
+export type Outcome = 'held' | 'broke' | 'unclear'
+
 /** One quantity of the load or of a fault, and the failure that too much or too little of it causes. */
 export interface BreakingPoint<V extends ParamValues = ParamValues> {
   readonly key: string

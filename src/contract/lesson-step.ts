@@ -3,7 +3,7 @@ import type { Trial } from './breaking-point.ts'
 import type { Metric } from './chart.ts'
 import type { Params, ParamValue, Values } from './param.ts'
 import type { Baseline, Condition, PlannedAct, Speed } from './preset.ts'
-import type { Sizing } from './sizing.ts'
+import type { SizingRule } from './sizing.ts'
 
 /**
  * The name of a value at the pause point. Claims compare these values, and texts show them as `{name}`.
@@ -256,6 +256,11 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
 
 /** The fields of a step or task that determine what is on screen. */
 export type StepDisplay = Pick<LessonStep, 'screen' | 'baseline' | 'stepThrough'>
+
+/** A rule and its cases, with what their steps show. Export it as `sizing` from `course/sizing.ts`. */
+export interface Sizing<P extends Params = Params> extends SizingRule<P> {
+  readonly screen: LessonScreen<P>
+}
 
 /** A lab's lesson. Export it as `lesson` from `course/steps.ts`; the page finds that file by name. */
 export interface Lesson<P extends Params = Params> {

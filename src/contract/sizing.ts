@@ -1,13 +1,12 @@
 import type { Millis } from '../base/units.ts'
 import type { BreakingPoint, LabBreakingPoints } from './breaking-point.ts'
-import type { LessonScreen } from './lesson-step.ts'
 import type { Params, Values } from './param.ts'
 
 /**
  * The rule for one of a lab's breaking points, and cases to calculate with it. It becomes the last two steps of the
  * lesson. Every run is a trial of that breaking point. In the texts, `{name}` is a setting of the example or the case.
  */
-export interface Sizing<P extends Params = Params> {
+export interface SizingRule<P extends Params = Params> {
   readonly breakingPoints: LabBreakingPoints<Values<P>>
   readonly point: BreakingPoint['key']
   /** What the rule gives, as it reads after "The": "slowest safe start". */
@@ -40,5 +39,4 @@ export interface Sizing<P extends Params = Params> {
   readonly from?: Millis
   /** How long a run plays on after its failure, so that the picture shows it. Defaults to 0. */
   readonly aftermath?: Millis
-  readonly screen: LessonScreen<P>
 }

@@ -1,12 +1,14 @@
 // Runs the search and single trials to their end, for the tests and the benchmark.
+
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
 import { searchBreakingPoints, toTrialSettings } from '../../src/experiment/breaking-points/search.ts'
-import { planTrial, playTrial } from '../../src/experiment/breaking-points/trial.ts'
+import { playTrial } from '../../src/experiment/breaking-points/trial.ts'
 import { loadBreakingPoints } from '../../src/labs/breaking-point-catalog.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import type { BreakingPointResult } from '../../src/scenario/breaking-points/result.ts'
+import { planTrial } from '../../src/scenario/breaking-points/trial-plan.ts'
 import { presetScenario, type Scenario, withSettings } from '../../src/scenario/scenario.ts'
 
 export function finish<Result>(work: Generator<unknown, Result>): Result {

@@ -1,13 +1,15 @@
 // The rule that each lesson teaches must agree with the simulation, and with the search for its breaking point.
+
 import { describe, expect, test } from 'vitest'
 import { runDemonstration } from '../../src/course/check/demonstration.ts'
 import { buildScenario } from '../../src/course/model/recipe.ts'
 import { withoutTermMarks } from '../../src/course/model/step-text.ts'
 import { searchBreakingPoints } from '../../src/experiment/breaking-points/search.ts'
-import { planTrial, playTrial } from '../../src/experiment/breaking-points/trial.ts'
+import { playTrial } from '../../src/experiment/breaking-points/trial.ts'
 import { listRoundValues } from '../../src/experiment/breaking-points/values.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
 import { isLessWorse } from '../../src/scenario/breaking-points/result.ts'
+import { planTrial } from '../../src/scenario/breaking-points/trial-plan.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { sampleSize } from '../sample.ts'

@@ -1,9 +1,9 @@
 import { formatNumber, formatQuantity, formatRoundedDuration, type Millis } from '../../base/units.ts'
+import type { Outcome } from '../../contract/breaking-point.ts'
 import { fillTemplate, formatParams, formatProbes } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Bound, Claim, Miss, Prediction, ValueClaim, ValueName } from '../../contract/lesson-step.ts'
 import type { ParamValues } from '../../contract/param.ts'
-import type { Outcome } from '../../experiment/breaking-points/boundary.ts'
 import type { Position } from '../../sim/model.ts'
 
 /** The measurements of one run at one position. */

@@ -1,7 +1,6 @@
 // Finds the two values of a breaking point. It knows values and trials only by their index, and runs nothing itself.
 
-/** `unclear` is a harm that falls short of the failure. */
-export type Outcome = 'held' | 'broke' | 'unclear'
+import type { Outcome } from '../../contract/breaking-point.ts'
 
 /** Work that yields now and then, so that its caller can report progress. */
 export type Work<Result> = Generator<void, Result>

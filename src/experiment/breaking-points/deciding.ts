@@ -1,8 +1,9 @@
 // Tests which settings decide a breaking point.
+import type { Outcome } from '../../contract/breaking-point.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { applyDependentBounds, type Param, type ParamValue, type ParamValues } from '../../contract/param.ts'
 import { clampToValid } from '../../contract/range.ts'
-import type { Outcome, Work } from './boundary.ts'
+import type { Work } from './boundary.ts'
 
 /** A value that had the same outcome in every trial. */
 export interface Known {

@@ -1,11 +1,13 @@
 // The one search for every lab's breaking points.
+
 import type { Millis } from '../../base/units.ts'
-import type { BreakingPoint, LabBreakingPoints } from '../../contract/breaking-point.ts'
+import type { BreakingPoint, LabBreakingPoints, Outcome } from '../../contract/breaking-point.ts'
 import { needsOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { PLAY } from '../../contract/play.ts'
+import { isValidValue, listPresentValues, toOtherRun, unitOf } from '../../scenario/breaking-points/quantity.ts'
 import {
   type BreakingPointResult,
   type FailingValue,
@@ -14,14 +16,14 @@ import {
   sortBreakingPoints,
   type TestedValue,
 } from '../../scenario/breaking-points/result.ts'
+import { planTrial, withValues } from '../../scenario/breaking-points/trial-plan.ts'
 import { paramsAt } from '../../scenario/run.ts'
 import { presetScenario, type Scenario } from '../../scenario/scenario.ts'
 import { pick } from '../../scenario/setting-changes.ts'
 import { MAX_RUN_DURATION } from '../../scenario/valid-values.ts'
-import { findBoundary, type Outcome, type Work } from './boundary.ts'
+import { findBoundary, type Work } from './boundary.ts'
 import { findDeciding, type Known, type Replay } from './deciding.ts'
-import { isValidValue, listPresentValues, toOtherRun, unitOf } from './quantity.ts'
-import { type Allowance, type PlayedTrial, planTrial, playTrial, UnfinishedTrialError, withValues } from './trial.ts'
+import { type Allowance, type PlayedTrial, playTrial, UnfinishedTrialError } from './trial.ts'
 import { listRoundValues } from './values.ts'
 
 /** How many trials must agree on a value. */

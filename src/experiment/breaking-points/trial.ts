@@ -1,23 +1,17 @@
-// Builds and plays one trial of a breaking point.
+// Plays one trial of a breaking point.
 import type { Millis } from '../../base/units.ts'
-import type { BreakingPoint, Trial } from '../../contract/breaking-point.ts'
+import type { Outcome, Trial } from '../../contract/breaking-point.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
 import type { Condition } from '../../contract/preset.ts'
-import { type Scenario, sortActs } from '../../scenario/scenario.ts'
+import type { PlannedTrial } from '../../scenario/breaking-points/trial-plan.ts'
 import type { AnySimulation } from '../../sim/simulation.ts'
 import { conditionChecker, startRun } from '../condition.ts'
-import type { Outcome, Work } from './boundary.ts'
+import type { Work } from './boundary.ts'
 
-/** Its multiples spread evenly between 0 and 1, however many are taken. */
-const GOLDEN_RATIO = 0.618033988749895
 /** A trial yields after this many steps, which take a few milliseconds. */
 const STEPS_PER_SLICE = 20_000
 /** A trial's conditions are checked at every sample, but in a long trial only this often. */
 const MAX_CHECKS = 3000
-
-/** A trial with the scenario that plays it. */
-export type PlannedTrial = Trial & { readonly scenario: Scenario }
 
 export interface PlayedTrial {
   readonly outcome: Outcome
@@ -32,33 +26,6 @@ export interface Allowance {
 
 /** A trial could not be played to its end, so nothing is known about its value. */
 export class UnfinishedTrialError extends Error {}
-
-/** Leaves out the settings without a value. */
-export const withValues = (params: ParamValues, changes: Partial<ParamValues> = {}): ParamValues => ({
-  ...params,
-  ...Object.fromEntries(Object.entries(changes).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]]))),
-})
-
-/** Plans the trial with this index. Each index has its own seed and timing, which are the same for every value. */
-export function planTrial(
-  lab: AnyLab,
-  point: BreakingPoint,
-  params: ParamValues,
-  value: number,
-  index: number,
-): PlannedTrial {
-  const { quantity } = point
-  const varied = quantity.kind === 'setting' ? { [quantity.key]: value } : {}
-  const trial = point.trial({ ...params, ...varied }, value, (0.5 + index * GOLDEN_RATIO) % 1)
-  const scenario = {
-    lab: lab.id,
-    semantics: lab.semantics,
-    seed: index + 1,
-    params: applyDependentBounds(lab.params, { ...withValues(params, trial.set), ...varied }),
-    acts: sortActs(trial.acts ?? []),
-  }
-  return { ...trial, scenario }
-}
 
 /** Advances a run by one step. Throws if it exceeds the allowance or a limit of the simulation. */
 function advance(run: AnySimulation, time: Millis, allowance: Allowance): void {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { findBoundary, type Outcome } from '../../../src/experiment/breaking-points/boundary.ts'
+import type { Outcome } from '../../../src/contract/breaking-point.ts'
+import { findBoundary } from '../../../src/experiment/breaking-points/boundary.ts'
 import { finish } from '../../breaking-points/search.ts'
 
 const outcomes: Record<string, Outcome> = { h: 'held', b: 'broke', u: 'unclear' }

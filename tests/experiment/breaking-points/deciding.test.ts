@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import type { Outcome } from '../../../src/contract/breaking-point.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
-import type { Outcome } from '../../../src/experiment/breaking-points/boundary.ts'
 import { findDeciding } from '../../../src/experiment/breaking-points/deciding.ts'
 import { finish, loadPlay } from '../../breaking-points/search.ts'
 

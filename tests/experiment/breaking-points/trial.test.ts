@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Trial } from '../../../src/contract/breaking-point.ts'
 import { searchBreakingPoints } from '../../../src/experiment/breaking-points/search.ts'
-import { planTrial, playTrial, UnfinishedTrialError } from '../../../src/experiment/breaking-points/trial.ts'
+import { playTrial, UnfinishedTrialError } from '../../../src/experiment/breaking-points/trial.ts'
+import { planTrial } from '../../../src/scenario/breaking-points/trial-plan.ts'
 import { finish, loadPlay } from '../../breaking-points/search.ts'
 
 const { declared, lab, scenario } = await loadPlay('circuit-breaker')

@@ -1,4 +1,4 @@
-import type { Sizing } from '../../../contract/sizing.ts'
+import type { Sizing } from '../../../contract/lesson-step.ts'
 import { breakingPoints } from '../breaking-points.ts'
 import type { params } from '../params/index.ts'
 

@@ -4,9 +4,9 @@ import type { Quantity } from '../../contract/breaking-point.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { NumberParam } from '../../contract/param.ts'
 import { clampToValid, roundToValid } from '../../contract/range.ts'
-import { listEpisodes } from '../../scenario/episodes.ts'
-import { paramsAt } from '../../scenario/run.ts'
-import type { OtherRun, Scenario } from '../../scenario/scenario.ts'
+import { listEpisodes } from '../episodes.ts'
+import { paramsAt } from '../run.ts'
+import type { OtherRun, Scenario } from '../scenario.ts'
 
 function findDeclaration(lab: AnyLab, quantity: Quantity): NumberParam | undefined {
   if (quantity.kind === 'length') return undefined
