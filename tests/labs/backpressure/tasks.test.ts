@@ -35,8 +35,8 @@ await describeTasks(backpressure, {
         says: /^Too little headroom: green ended at a size of 70, and the first item was rejected at (89|90)/,
       },
       'the lesson’s thresholds': { answer: marks(80, 60), says: /the consumer stops.*130 items per second/ },
-      'no hysteresis': { answer: marks(30, 30, SHEDS), says: /too close to the size that ends it/ },
-      'nothing is rejected': { answer: marks(45, 10), says: /stopped only by red/ },
+      'no hysteresis': { answer: marks(30, 30, SHEDS), says: /far below the size that starts it/ },
+      'nothing is rejected': { answer: marks(45, 10), says: /Red is never reached/ },
     },
   },
   '4.2': {
@@ -48,7 +48,7 @@ await describeTasks(backpressure, {
         says: /^Green ended at a size of \d+, during a burst/,
         at: [1000, 3500],
       },
-      'red comes too late': { answer: bands(600, 990), says: /stopped only by red/ },
+      'red comes too late': { answer: bands(600, 990), says: /Red begins too late/ },
     },
   },
   '4.3': {
