@@ -4,6 +4,7 @@ import { RANKS, rankRow } from '../../src/app/features/play/design/reading/row-o
 import { applyQuickFix, withVersionMarker } from '../../src/contract/design/design-slot.ts'
 import { unwrapDiagram } from '../../src/contract/design/fenced-diagrams.ts'
 import { joinLabelLines } from '../../src/contract/design/label-lines.ts'
+import { defaults } from '../../src/contract/param.ts'
 import { checkTask } from '../../src/course/check/task-check.ts'
 import { askAboutDesign } from '../../src/experiment/design-questions.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
@@ -214,6 +215,8 @@ describe('a breaker', () => {
   })
 })
 
-test('the two test runs of a question, which differ in their design, can be compared', () => {
-  expect(findLongestTimer(lab, { design: 'a', cooldownUp: 9000 }, { design: 'b', cooldownUp: 1000 })).toBe(9000)
+test('the two test runs of a question, which differ in their design, can be compared', async () => {
+  const breaker = (await loadLab('circuit-breaker'))!
+  const usual = { ...defaults(breaker.params), design: 'a' }
+  expect(findLongestTimer(breaker, { ...usual, design: 'b', openWait: 9000 }, usual)).toBe(9000)
 })

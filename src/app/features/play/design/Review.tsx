@@ -2,7 +2,7 @@ import './review.css'
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
-import { endReview, usePastedDiagram } from './pasted.ts'
+import { endReview, usePastedDiagram } from '../../../state/page/pasted-diagram.ts'
 
 /** Whether the lab's draft is a pasted diagram that has not run yet. */
 export function useReview({ id }: AnyLab, isRunning: boolean): boolean {

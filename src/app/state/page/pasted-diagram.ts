@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Destination } from '../../../state/page/dialogs.ts'
+import type { Destination } from './dialogs.ts'
 
 /** A diagram that was pasted and has not run yet. Until then, its editor has the whole window. */
 interface PastedDiagram {
