@@ -36,7 +36,7 @@ export async function answerCase(page: Page, answer: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-/** Reaches the result of the open step without waiting for playback. A prediction gets its first option, and a case its answer. */
+/** Reaches the result of the open step at once. A prediction gets its first option, and a case its answer. */
 export async function skipToResult(page: Page, step: LessonStep): Promise<void> {
   if (step.case) await answerCase(page, readCaseAnswer(step))
   if (step.prediction) await page.locator('.step-options button').first().click()

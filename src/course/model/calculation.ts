@@ -27,7 +27,8 @@ export function readAnswer(text: string, notation: Notation, range: readonly num
   const { noun, unit } = notation
   const { message = 'Enter a number.', value } = parseQuantity(text, noun ?? unit, unit === 'ms' ? 1000 : 1)
   if (value === undefined) return { message }
-  const [lowest, highest] = [Math.min(...range), Math.max(...range)]
+  const lowest = Math.min(...range)
+  const highest = Math.max(...range)
   if (value >= lowest && value <= highest) return { value }
   const [from, to, typed] = [lowest, highest, value].map((each) => formatValue(notation, each))
   return { message: `Enter a value from ${from} to ${to}. The run cannot show ${typed}.` }
