@@ -2,7 +2,7 @@ import type { Millis } from '../../src/base/units.ts'
 import type { LabComparison } from '../../src/contract/comparison.ts'
 import { type ComparisonRow, listComparisonRows } from '../../src/contract/display/comparison-table.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { figuresOf, readOutcome } from '../../src/contract/without.ts'
+import { figuresOf } from '../../src/contract/without.ts'
 import { samplePeriod } from '../../src/explain/comparison-samples.ts'
 import { loadComparison } from '../../src/labs/comparison-catalog.ts'
 import { judgeComparison } from '../../src/scenario/comparison.ts'
@@ -113,16 +113,11 @@ export const comparisonRules: readonly ContractRule[] = [
   {
     name: 'a missed lesson has a run to offer, in which doing nothing about the fault is worse in some row',
     async *violations({ lab }) {
-      const readFigures = (scenario: Scenario, time: Millis) => {
-        const run = startRun(lab, scenario)
-        run.advance({ time, event: Infinity })
-        return readOutcome(lab.play!.without, run as never).figures
-      }
-      const found = await findGainExample(lab, playScenario(lab), (runs, until) =>
-        Promise.resolve(runs.map((run) => readFigures(run, until))),
+      const declared = await loadComparison(lab.id)
+      const found = await findGainExample(lab, declared, playScenario(lab), (runs, plan) =>
+        Promise.resolve(finish(samplePeriod(lab, { runs, plan }))),
       )
-      const compared =
-        found && compareAt(lab, await loadComparison(lab.id), found.scenario, { kind: 'without' }, found.until)
+      const compared = found && compareAt(lab, declared, found.scenario, { kind: 'without' }, found.until)
       if (compared?.verdict.kind !== 'helps') yield `the sentence is ${compared?.verdict.text}`
       else if (!compared.rows.some(({ verdict }) => verdict === 'better')) yield 'no row is better'
     },

@@ -1,6 +1,6 @@
 import { listComparisonRows } from '../../src/contract/display/comparison-table.ts'
 import type { ComparisonSummary } from '../../src/contract/display/comparison-text.ts'
-import { formatCell } from '../../src/contract/display/differences.ts'
+import { formatCell, formatGap } from '../../src/contract/display/differences.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import {
   type Figure,
@@ -29,7 +29,7 @@ const withoutOf = (lab: AnyLab) => lab.play!.without as Without
 function toExpectedPattern(figure: Figure, own: number, other: number): string {
   const [mine, theirs] = [own, other].map((value) => formatCell(figure, value))
   const isMore = figure.isShortfall ? own < other : own > other
-  const gap = `${formatCell(figure, Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`
+  const gap = `${formatGap(figure, own, other)} ${isMore ? 'more' : 'fewer'}`
   const patterns = [`${mine}\\b.*${mine === theirs ? 'in both runs' : `instead of ${theirs}`}`]
   if (figure.isBenefit || figure.isShortfall) patterns.push(gap)
   else if (other === 0) patterns.push(mine!)

@@ -11,16 +11,18 @@ import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { MAX_CIRCLE_NODES } from './model/geometry.ts'
 import { Deliveries } from './view/Deliveries.tsx'
 import { Disc } from './view/Disc.tsx'
+import type { ComparableFrame } from './view/data/newest-rumor.ts'
 import type { PropagationFrame } from './view/data/propagation.ts'
 import { MessageLegend, NodeLegend } from './view/Legend.tsx'
 import { arrangeDisc } from './view/layout.ts'
 import { MIN_SHAPED_RADIUS } from './view/Mark.tsx'
 import { Ring } from './view/Ring.tsx'
+import { selectSameRumor } from './view/same-rumor.ts'
 import './view/view.css'
 
 /** Shows rumors and membership messages spreading through the cluster. */
 export default function View({ compact = false, compared, data, params, playing, speed }: LabViewProps) {
-  const frame = data as PropagationFrame
+  const frame = selectSameRumor(data as ComparableFrame, compared as ComparableFrame | undefined)
   const { crashed, cutShare, flags } = frame
   const cluster = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(cluster)

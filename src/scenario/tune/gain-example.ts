@@ -1,20 +1,26 @@
 import type { Millis } from '../../base/units.ts'
-import { listDifferences } from '../../contract/display/differences.ts'
+import type { LabComparison } from '../../contract/comparison.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { PLAY } from '../../contract/play.ts'
-import type { RunOutcome, Without } from '../../contract/without.ts'
+import { judgeComparison } from '../comparison.ts'
+import { type PeriodPlan, planPeriod, type SampledPeriod } from '../comparison-period.ts'
+import { resolveOtherRun } from '../other-run.ts'
 import { presetScenario, type Scenario } from '../scenario.ts'
-import { withoutMechanism } from '../without.ts'
 import { listIncidents } from './incidents.ts'
 
-/** Returns the lab's figures for some runs at one time. */
-type Measure = (scenarios: readonly Scenario[], until: Millis) => Promise<readonly RunOutcome['figures'][]>
+/** Plays copies of two runs through a period. */
+type Sample = (runs: readonly [Scenario, Scenario], plan: PeriodPlan) => Promise<SampledPeriod>
 
 /**
- * Returns a run with Play's settings and one of its faults, in which the mechanism improves a gain and worsens none. It
- * tries the faults that `own` has used first, since another press time may be all that the user's run lacked.
+ * Returns a run with Play's settings and one of its faults, whose verdict is that the mechanism helps. It tries the
+ * faults that `own` has used first, since another press time may be all that the user's run lacked.
  */
-export async function findGainExample(lab: AnyLab, own: Scenario, measure: Measure) {
+export async function findGainExample(
+  lab: AnyLab,
+  declared: LabComparison,
+  own: Scenario,
+  sample: Sample,
+): Promise<{ readonly scenario: Scenario; readonly until: Millis } | undefined> {
   const isUsed = ({ acts: [first] }: Scenario): number =>
     Number(
       own.acts.some(
@@ -24,11 +30,11 @@ export async function findGainExample(lab: AnyLab, own: Scenario, measure: Measu
   const candidates = listIncidents(lab, presetScenario(lab, PLAY))
     .flatMap(({ runs, until }) => runs.map((scenario) => ({ scenario, until })))
     .sort((a, b) => isUsed(b.scenario) - isUsed(a.scenario))
-  const { gains } = lab.play!.without as Without
   for (const { scenario, until } of candidates) {
-    const [withIt, withoutIt] = await measure([scenario, withoutMechanism(scenario, lab)], until)
-    const differences = listDifferences(gains, [{ figures: withIt! }], [{ figures: withoutIt! }])
-    if (differences.length > 0 && differences.every(({ isBetter }) => isBetter)) return { scenario, until }
+    const resolved = resolveOtherRun(lab, scenario, { kind: 'without' }, until)
+    const sampled = await sample([scenario, resolved.scenario], planPeriod(lab, scenario, resolved, until))
+    const { hasGain, kind } = judgeComparison({ scenario, resolved, declared }, sampled).verdict
+    if (hasGain && kind === 'helps') return { scenario, until }
   }
   return undefined
 }

@@ -30,6 +30,18 @@ interface Sampling {
   readonly failure?: string | undefined
 }
 
+/** Has a background job play copies of two runs through a period. */
+export async function requestSamples(
+  runs: Runs,
+  plan: PeriodPlan,
+  signal: AbortSignal,
+  onProgress: (progress: JobProgress) => void = () => undefined,
+): Promise<SampledPeriod> {
+  const { result } = await runBackgroundJob({ kind: 'period', lab: runs[0].lab, runs, plan }, onProgress, signal)
+  if (result.kind !== 'period') throw new Error('The job ended without samples.')
+  return result.sampled
+}
+
 /** Identifies what two runs do in a period. An open one depends only on the acts up to its end. */
 function identify(runs: Runs, { earliestEnd, from, isSinceSwitch, limit }: PeriodPlan, to: Millis): string {
   const played = runs.map((run) => ({ ...run, acts: run.acts.filter(({ at }) => at <= to) }))
@@ -115,8 +127,8 @@ export class PeriodSampler {
       this.#known = { ...result, runs, plan, to: plan.limit }
       this.#onChange()
     }
-    runBackgroundJob({ kind: 'period', lab: runs[0].lab, runs, plan }, report, this.#signal).then(
-      ({ result }) => finish(result.kind === 'period' ? { sampled: result.sampled } : {}),
+    requestSamples(runs, plan, this.#signal, report).then(
+      (sampled) => finish({ sampled }),
       (failure: Error) => finish({ failure: `The two runs could not be compared. ${failure.message}` }),
     )
     return {}
@@ -128,10 +140,5 @@ export async function prepareSampling(signal: AbortSignal): Promise<void> {
   const scenario = currentScenario()
   if (!scenario || signal.aborted) return
   signal.addEventListener('abort', keepIdleWorkersAlive())
-  const plan = { from: 0, limit: 0, isSinceSwitch: false }
-  await runBackgroundJob(
-    { kind: 'period', lab: scenario.lab, runs: [scenario, scenario], plan },
-    () => undefined,
-    signal,
-  )
+  await requestSamples([scenario, scenario], { from: 0, limit: 0, isSinceSwitch: false }, signal)
 }

@@ -1,6 +1,3 @@
-import type { Millis } from '../../../base/units.ts'
-import type { RunOutcome } from '../../../contract/without.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
 import { listRunIndexes, type Sweep, type SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import type { JobProgress } from '../../../worker/protocol.ts'
 import { runBackgroundJob } from './simulation-connection.ts'
@@ -41,17 +38,4 @@ export function runInTurn(sweep: Sweep, signal: AbortSignal): Promise<readonly S
   })
   latest = turn.catch(() => undefined)
   return turn
-}
-
-/** Returns the lab's figures for some runs at one time. Rejects if a run does not get there. */
-export async function measureFigures(
-  scenarios: readonly Scenario[],
-  until: Millis,
-  signal: AbortSignal,
-): Promise<readonly RunOutcome['figures'][]> {
-  const results = await runInTurn({ scenarios, cells: [{}], until, probes: [], goals: [], hasFigures: true }, signal)
-  return results.map(({ figures }) => {
-    if (!figures) throw new Error('A run stopped before the time that is compared.')
-    return figures
-  })
 }

@@ -4,8 +4,8 @@ import { planPeriod } from '../../../scenario/comparison-period.ts'
 import { isAsReceived, selectReceived } from '../page/received.ts'
 import { useComparison } from '../session/other-run.ts'
 import { subscribeToRun, useSession } from '../session/session.ts'
+import { requestSamples } from './comparison-sampler.ts'
 import { pause } from './playback.ts'
-import { runBackgroundJob } from './simulation-connection.ts'
 
 /** The link whose run has had its pause. */
 let paused: string | undefined
@@ -17,9 +17,7 @@ async function findEnd(signal: AbortSignal): Promise<Millis | undefined> {
   if (!session.lab || !scenario) return undefined
   const plan = planPeriod(session.lab, scenario, { other: { kind: 'without' }, scenario }, 0)
   if (plan.earliestEnd === undefined) return undefined
-  const job = { kind: 'period', lab: scenario.lab, runs: [scenario, scenario], plan } as const
-  const { result } = await runBackgroundJob(job, () => undefined, signal)
-  return result.kind === 'period' ? result.sampled.period.to : undefined
+  return (await requestSamples([scenario, scenario], plan, signal)).period.to
 }
 
 /** Watches playback until `signal` aborts. A run that the recipient has changed plays on. */

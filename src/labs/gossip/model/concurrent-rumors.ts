@@ -72,7 +72,10 @@ export function settleConcurrentRumors(world: GossipWorld, { now, params }: Goss
     if (spread.complete === NEVER && spread.rumor.informed >= world.replicas.up) spread.complete = now
     if (!isOnItsWay(spread, params)) recordOutcome(world, spread, now)
     if (isOnItsWay(spread, params) || isWindingDown(spread, world)) remaining.push(spread)
-    else countMissedNodes(world, spread)
+    else {
+      countMissedNodes(world, spread)
+      if (spread.began > (world.endedConcurrent?.began ?? -1)) world.endedConcurrent = spread
+    }
   }
   world.concurrent = remaining
 }

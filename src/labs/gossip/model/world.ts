@@ -118,6 +118,8 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   /** The rumors that spread beside the current one, and how many have begun there. */
   concurrent: RumorSpread[]
   concurrentBegun: number
+  /** The newest of them that has ended. Only a comparison's picture reads it. */
+  endedConcurrent: RumorSpread | undefined
   /** The latest outcomes of all rumors, oldest first, and their number since the start. */
   readonly outcomes: RumorOutcome[]
   outcomeCount: number
@@ -224,6 +226,7 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     config: toRumorConfig(params),
     concurrent: [],
     concurrentBegun: 0,
+    endedConcurrent: undefined,
     outcomes: [],
     outcomeCount: 0,
     medianTime: NaN,

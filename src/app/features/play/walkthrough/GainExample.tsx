@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'react'
 import { PLAY } from '../../../../contract/play.ts'
+import { loadComparison } from '../../../../labs/comparison-catalog.ts'
 import { findGainExample } from '../../../../scenario/tune/gain-example.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { showDifference } from '../../../state/run/compare.ts'
-import { measureFigures } from '../../../state/run/figures.ts'
+import { requestSamples } from '../../../state/run/comparison-sampler.ts'
 import { openScenario } from '../../../state/run/run.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
 import { showTextNotice, useSession } from '../../../state/session/session.ts'
@@ -12,7 +13,9 @@ async function openExample(signal: AbortSignal): Promise<void> {
   const { frame, lab } = useSession.getState()
   if (!lab || !frame) return
   try {
-    const found = await findGainExample(lab, frame.scenario, (runs, until) => measureFigures(runs, until, signal))
+    const found = await findGainExample(lab, await loadComparison(lab.id), frame.scenario, (runs, plan) =>
+      requestSamples(runs, plan, signal),
+    )
     if (!found) throw new Error('None of this lab’s faults showed a gain.')
     const position = { time: found.until, event: LAST_EVENT }
     openScenario(found.scenario, false, { position, preset: PLAY, comparison: { kind: 'without' } })
