@@ -53,6 +53,10 @@ export function formatNumber(value: number): string {
 export const formatSignificant = (value: number): string =>
   Math.abs(value) < 1 ? String(Number(value.toPrecision(3))).replace('-', '−') : formatNumber(value)
 
+/** Formats a measured rate without its unit: 95 for 95.4, and 0.05 for 0.047. */
+export const formatMeasuredRate = (rate: number): string =>
+  rate < 1 ? String(Number(rate.toPrecision(1))) : formatNumber(Math.round(rate))
+
 /** Durations of this many minutes or more are shown in hours. */
 const HOURS_FROM = 120
 /** Durations of this many minutes or more are shown in days. */

@@ -72,6 +72,8 @@ export interface ReferenceLine<P extends Params> {
 interface CommonChart<P extends Params> extends Scoped {
   readonly key: string
   readonly title: string
+  /** An earlier title of a system's chart, which stays in CSV headings because scripts read them. */
+  readonly csvTitle?: string
   /** The setting whose options all have a series here. A run that differs in it adds no line, because it has one. */
   readonly showsAllOf?: string
   readonly unit: string

@@ -52,6 +52,7 @@ interface Range extends ParamOptions {
   readonly scale?: 'log'
   readonly rateUnit?: NonNullable<NumberParam['rateUnit']>
   readonly valueNames?: NonNullable<NumberParam['valueNames']>
+  readonly isZeroUnlimited?: true
   readonly limits?: NonNullable<NumberParam['limits']>
   /** Bounds that depend on other parameters. */
   readonly within?: Within
@@ -267,7 +268,7 @@ export const referenceLine = <P extends Params>(label: string, value: ReferenceL
   value,
 })
 
-type Extras<P extends Params> = Pick<Chart<P>, 'floor' | 'gap' | 'marks' | 'shownWhen' | 'showsAllOf'>
+type Extras<P extends Params> = Pick<Chart<P>, 'csvTitle' | 'floor' | 'gap' | 'marks' | 'shownWhen' | 'showsAllOf'>
 
 /** Declares a stacked bar chart of rates. `empty` is shown while there is no data. */
 export const bars = <P extends Params>(

@@ -43,6 +43,8 @@ export interface NumberParam extends Common, Ranged {
   readonly rateUnit?: '/min' | '/h'
   /** Words for the values that switch a limit off, such as `{ 0: 'None' }`. They are displayed and can be typed. */
   readonly valueNames?: Readonly<Record<number, string>>
+  /** Set if 0 lifts the limit, as a timeout of None does. The slider then has it beyond its highest value. */
+  readonly isZeroUnlimited?: true
   /**
    * Tighter bounds that depend on parameters declared earlier, such as a renew deadline below the lease duration.
    * Values outside them are clamped.

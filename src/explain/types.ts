@@ -2,6 +2,7 @@ import type { Millis } from '../base/units.ts'
 import type { Blame, DecisionEvidence, FollowUpStats } from '../contract/account.ts'
 import type { Caption } from '../contract/caption.ts'
 import type { Step } from '../contract/step.ts'
+import type { ChainLink } from '../contract/system/diagnosis.ts'
 import type { CausalChainEntry, TracedCause } from '../contract/system/tracing.ts'
 import type { Tone } from '../machine/part.ts'
 import type { OtherRun } from '../scenario/scenario.ts'
@@ -28,6 +29,8 @@ export interface WhyExplanation {
   readonly part: string | undefined
   /** At most three sentences, beginning with the recorded reason for what was asked about. */
   readonly account?: readonly string[]
+  /** A system's answer about its caption, in place of the account. */
+  readonly diagnosis?: readonly ChainLink[]
   /** The indices of the acts that it names: the press or the extreme of each episode that is necessary or sufficient. */
   readonly causalActs?: readonly number[]
   /** What the cause that it names blames. A replay without these has lost most of the effect. */

@@ -5,6 +5,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import { formatStepTitle, type Step } from '../contract/step.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { ControlUses } from './act-history.ts'
 import type { Actors } from './action-text.ts'
@@ -207,6 +208,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const { lab, run } = recorded
   const [question, subject] = toQuestion(recorded, query)
   if (question.part === -1) return { part: query.part }
+  if (isSystem(lab) && question.caption)
+    return { subject, part: undefined, diagnosis: lab.diagnostics.tellChain(createRunState(lab, run.simulation)) }
   const part = lab.partRegistry.names[question.part ?? -1]
   const investigation = yield* investigate(recorded, question)
   if (!investigation) return { subject, part }

@@ -13,7 +13,7 @@ export const system = defineDerivedLab({
   number: 20,
   title: 'System builder',
   question: 'How do timeouts, retries, breakers and autoscalers interact in your own architecture?',
-  semantics: 8,
+  semantics: 9,
   corrections,
   digestKeys,
   example,

@@ -1,3 +1,4 @@
+import { sum } from '../base/math.ts'
 import type { Millis } from '../base/units.ts'
 import type { View } from '../contract/lab.ts'
 import type { Params, ParamValues } from '../contract/param.ts'
@@ -7,12 +8,13 @@ import { inferKinds, type ServiceKind } from './format/kinds.ts'
 import { UNLIMITED } from './format/limits.ts'
 import type { SystemSpec } from './format/types.ts'
 import { type BreakerCounts, countBreakers } from './mechanisms/breaker/policy.ts'
-import { describeFrequency } from './mechanisms/operations/label.ts'
+import { describeFrequency, describePlace } from './mechanisms/operations/label.ts'
 import { type ObservedData, readObserved } from './mechanisms/operations/observed.ts'
 import { isRefusing } from './mechanisms/pool/state.ts'
 import { storedIn } from './mechanisms/queue/state.ts'
 import { countReplicas, isActive, isServing } from './model/controllers/pool.ts'
 import type { Status } from './model/machines/status.ts'
+import { type Pace, readRate } from './model/pace.ts'
 import type { EdgePlan, Plan, ServicePlan } from './model/plan.ts'
 import { createSystem, type System } from './model/system.ts'
 import { CLIENTS, type QueueNode } from './model/topology.ts'
@@ -20,7 +22,7 @@ import { createWorld, type Measured, type ServiceState, type SystemWorld } from 
 
 export type { ObservedData }
 
-/** Requests during the last second. */
+/** Requests during the last second. A rate below one per second is an average. */
 export interface Flow {
   readonly rate: number
   /** The ratio of completed requests that failed, were rejected or timed out. */
@@ -69,6 +71,10 @@ export interface CallData extends Flow {
   readonly to: string
   /** Which requests make the call, and how often, unless all of them make it once. */
   readonly note?: string | undefined
+  /** Of each attempt, or Infinity if there is none. A queue's arrows have none. */
+  readonly timeout?: Millis
+  /** When its caller makes it among its other calls: "2nd" or "parallel". */
+  readonly place?: string | undefined
   readonly breakers: BreakerCounts | undefined
   readonly isCut: boolean
   /** Attempts per second: those of `rate` that were retries, and those that timed out. */
@@ -92,8 +98,8 @@ export interface GraphData {
   readonly observed?: readonly ObservedData[]
 }
 
-const flowOf = ({ recent: { failed, requests, succeeded } }: Measured): Flow => ({
-  rate: requests,
+const flowOf = ({ recent: { failed, requests, succeeded } }: Measured, pace?: Pace): Flow => ({
+  rate: pace ? readRate(pace, requests) : requests,
   errorRatio: failed > 0 ? failed / (succeeded + failed) : 0,
 })
 
@@ -200,10 +206,10 @@ function listFlows({ plan, world }: Reading): readonly Flow[] {
     seen[to]!.succeeded += succeeded
   }
   return seen.map(({ attempts, failed, succeeded }, index) => {
-    const own = flowOf(world.services[index]!)
+    const own = flowOf(world.services[index]!, world.diagnosis.services[index]!.pace)
     if (failed === 0) return own
     // Earlier attempts can still time out in a second in which none is made.
-    const rate = Math.max(own.rate, attempts) || failed
+    const rate = own.rate > 0 && own.rate < 1 ? own.rate : Math.max(own.rate, attempts) || failed
     return { rate, errorRatio: Math.max(own.errorRatio, failed / (failed + succeeded)) }
   })
 }
@@ -255,7 +261,9 @@ function readCall({ guessed, plan, roles, world }: Reading, edge: EdgePlan): Cal
     from: caller?.name,
     to: plan.services[to]!.name,
     note: describeFrequency(plan, edge),
-    ...flowOf(state),
+    ...flowOf(state, world.diagnosis.calls[index]!.pace),
+    timeout: edge.timeout,
+    place: describePlace(plan, edge),
     breakers: edge.parts.breaker && countBreakers(world, edge),
     isCut: state.cutBy > 0,
     retryRate: retries,
@@ -276,6 +284,7 @@ function createReader(system: System): (world: SystemWorld, params: ParamValues,
     const plan = planOf(params)
     const reading: Reading = { guessed, now, plan, roles: assignRoles(world, plan), world }
     const flows = listFlows(reading)
+    const calls = plan.edges.map((edge) => readCall(reading, edge))
     return {
       ...(spec.traffic.some(({ observed }) => observed) && { observed: readObserved(world, system, now) }),
       clients: {
@@ -286,15 +295,13 @@ function createReader(system: System): (world: SystemWorld, params: ParamValues,
         latency: latencyOf(world.clients),
         isGuessed: guessed.has('traffic'),
         ...flowOf(world.clients),
+        rate: sum(calls.slice(0, spec.traffic.length).map(({ rate }) => rate)),
       },
       services: [
         ...plan.services.map((service, index) => readService(reading, service, kinds[index]!, flows[index]!)),
         ...plan.queues.map((queue) => readQueue(reading, queue)),
       ],
-      calls: [
-        ...plan.edges.map((edge) => readCall(reading, edge)),
-        ...plan.queues.flatMap((queue) => readQueueLinks(world, system, queue)),
-      ],
+      calls: [...calls, ...plan.queues.flatMap((queue) => readQueueLinks(world, system, queue))],
     }
   }
 }

@@ -1,12 +1,11 @@
 import { Area, AreaChart, CartesianGrid, ReferenceArea, Tooltip, XAxis, YAxis } from 'recharts'
 import { formatQuantity, formatTimestamp, type Millis, type Unit } from '../../base/units.ts'
-import type { Tone } from '../../machine/part.ts'
 import { summarizeSeries } from '../../view/spoken/series.ts'
 import { axisLabel, resultChartStyle } from './result-style.ts'
 
 interface VariantChartProps {
   readonly name: string
-  readonly tone: Tone
+  readonly isHarm: boolean
   /** Evenly spaced samples from 0 to `until`. */
   readonly curve: readonly number[]
   readonly until: Millis
@@ -20,13 +19,13 @@ const MAX_TICKS = 6
 const steps: readonly Millis[] = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200].map((seconds) => seconds * 1000)
 
 /** A finished run over time. All variant charts on a page share a cursor. */
-export default function VariantChart({ name, tone, curve, until, max, unit, shaded }: VariantChartProps) {
+export default function VariantChart({ name, isHarm, curve, until, max, unit, shaded }: VariantChartProps) {
   const rows = curve.map((value, i) => ({ time: (i * until) / (curve.length - 1), value }))
   const step = steps.find((item) => until / item <= MAX_TICKS) ?? until
   const ticks = Array.from({ length: Math.floor(until / step) + 1 }, (_, i) => i * step)
   const format = (value: unknown): string => formatQuantity(Number(value), unit)
   const points = rows.map(({ time, value }) => [time, value] as const)
-  const colour = `var(--${tone === 'caution' ? 'caution-edge' : tone})`
+  const colour = isHarm ? 'var(--failed)' : 'var(--accent)'
   return (
     <AreaChart
       {...resultChartStyle.chart}

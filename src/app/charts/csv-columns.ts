@@ -30,12 +30,12 @@ export function listColumns(lab: AnyLab, charts: readonly Chart[]): readonly Col
       .filter(([chart]) => charts.some(({ key }) => key === chart))
       .flatMap(([, heads]) => Object.entries(heads).map(([probe, head]) => ({ probe, head })))
   const fixed = RELEASES.flatMap(listFixed)
-  const others = charts.flatMap(({ key, scope, title, unit, series }) =>
+  const others = charts.flatMap(({ key, scope, title, csvTitle = title, unit, series }) =>
     series
       .filter(({ probe }) => RELEASES.every((headings) => ofLab(headings)[key]?.[probe] === undefined))
       .map(({ probe, label, csvLabel = label }) => ({
         probe,
-        head: `${scope === undefined ? '' : `${scope}: `}${title}: ${csvLabel}${unit ? ` (${unit})` : ''}`,
+        head: `${scope === undefined ? '' : `${scope}: `}${csvTitle}: ${csvLabel}${unit ? ` (${unit})` : ''}`,
       })),
   )
   const all = [...fixed, ...others]

@@ -22,7 +22,10 @@ export const getDiagramDefinition = (lab: AnyLab, diagram: LabDiagram): DiagramD
 export const getDrawingName = (lab: AnyLab, { key }: LabDiagram): string =>
   `${lab.id}.${isSystem(lab) ? key.split('-').at(-1) : key}`
 
-/** The Mermaid source, with the lab's default parameter values in its labels. */
+/**
+ * The Mermaid source, with the lab's default parameter values in its labels. The copies of a machine in a system share
+ * one drawing, so their values are filled in only when they are shown.
+ */
 export const diagramSource = (
   lab: AnyLab,
   diagram: LabDiagram,
@@ -30,7 +33,7 @@ export const diagramSource = (
 ): MermaidSource =>
   toMermaid(getDiagramDefinition(lab, diagram), {
     ...options,
-    labels: formatEdgeLabels(lab, diagram, getDefaultParams(lab)),
+    labels: isSystem(lab) ? {} : formatEdgeLabels(lab, diagram, getDefaultParams(lab)),
   })
 
 /** The default value of every parameter. */

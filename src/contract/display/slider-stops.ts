@@ -81,3 +81,14 @@ function toStops(values: readonly number[]): SliderStops {
     },
   }
 }
+
+/** Moves a first stop of 0 to the end, so that a drag away from “no limit” passes the loosest limits first. */
+export function withZeroLast(stops: SliderStops): SliderStops {
+  const { indexOf, last, valueAt } = stops
+  if (valueAt(0) !== 0) return stops
+  return {
+    last,
+    valueAt: (index) => (index >= last ? 0 : valueAt(Math.max(0, index) + 1)),
+    indexOf: (value) => (value === 0 ? last : Math.max(0, indexOf(value) - 1)),
+  }
+}

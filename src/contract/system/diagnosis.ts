@@ -45,6 +45,14 @@ export interface Diagnosis {
   readonly severity: number
 }
 
+/** A sentence of Why's answer. The `cause` comes first, then each `effect` in turn, and then the `result` for the users. */
+export interface ChainLink {
+  readonly role: 'cause' | 'effect' | 'result' | 'note'
+  readonly text: string
+  /** The key of the setting whose limit was reached. */
+  readonly setting?: string | undefined
+}
+
 /** The time during which one cause was diagnosed, described at its worst moment. */
 export interface Phase extends Diagnosis {
   readonly from: Millis
@@ -101,6 +109,8 @@ export interface Level<World> {
 export interface Diagnostics<Run, World> {
   /** Undefined while no cause is known. */
   diagnose(run: Run): Diagnosis | undefined
+  /** Tells how the cause harms the users. While none is known, it has only notes. */
+  tellChain(run: Run): readonly ChainLink[]
   /** Lists the restarts that liveness probes have caused since a time. */
   listRestarts(run: Run, since: Millis): readonly Removal[]
   /** Counts each workload's overdue requests that do not count as lost yet, because their clients still wait. */

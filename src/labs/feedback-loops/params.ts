@@ -55,6 +55,7 @@ export const params = defineParams({
       'Maximum retries as a percentage of new requests in the last 10 s. 0 means unlimited.',
       {
         valueNames: { 0: 'Unlimited' },
+        isZeroUnlimited: true,
         step: 0.05,
         advanced: true,
         shownWhen: hasRetries,

@@ -178,7 +178,7 @@ export const params = defineParams({
       '/s',
       'Disk throughput',
       'Writes per second that the leader’s disk sustains. Once it is 2.5 s behind, it stalls until it has caught up.',
-      { ...rate, valueNames: { 0: 'Unlimited' }, advanced: true },
+      { ...rate, valueNames: { 0: 'Unlimited' }, isZeroUnlimited: true, advanced: true },
     ),
     clockDrift: ratioParam(0, 'Clock drift', 'The maximum percentage by which each clock runs fast or slow.', {
       max: 0.5,

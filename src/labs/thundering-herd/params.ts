@@ -231,6 +231,7 @@ const details = {
     'After this long a reader queries the database itself (proxy_cache_lock_timeout). 0 disables this.',
     {
       valueNames: { 0: 'None' },
+      isZeroUnlimited: true,
       ...WAITS,
       ...whenCoordinated('followerPatience'),
     },

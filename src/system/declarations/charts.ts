@@ -74,7 +74,7 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
     ...compareOperations(system, node),
     bars(
       key('responses'),
-      'Incoming attempts',
+      'Completed attempts',
       'per second',
       NO_RESPONSE,
       [
@@ -83,7 +83,7 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
         { ...series(key('failed'), 'failed', 'failed'), csvLabel: 'failed here' },
         ...unsentSeries(system, node),
       ],
-      { floor: 4 },
+      { floor: 4, csvTitle: 'Incoming attempts' },
     ),
     lines(
       key('workers'),

@@ -1,3 +1,4 @@
+import { formatDuration } from '../../base/units.ts'
 import type { Diagram } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
 import { UNLIMITED } from '../format/limits.ts'
@@ -93,6 +94,13 @@ function edgeDiagrams(system: System, edge: Edge): readonly SystemDiagram[] {
         ...(cache?.coalesce && { following }),
       }
       return { current: [], population: { inFlight, backoff: backingOff, ...waits } }
+    },
+    labels(params) {
+      const { attempts, timeout } = planOf(params).edges[index]!
+      return {
+        ...(timeout < Infinity && { timesOut: `after ${formatDuration(timeout)}` }),
+        ...(attempts > 1 && { exhausted: `attempt ${attempts} of ${attempts}` }),
+      }
     },
     omits: (params) => [...absentTransitions(edgeMechanisms, mechanisms), ...listUnusedSteps(planOf(params), index)],
   }

@@ -16,7 +16,7 @@ const PRECISION = 1e-6
 /** A slider reaches at least this far, and at least ten times the declared value. */
 const sliderMaxima = { integer: 100, number: 10, duration: 10_000, ratio: 1, rate: 1000, size: 10 } as const
 
-type Range = Pick<NumberParam, 'unit' | 'min' | 'max' | 'step' | 'scale' | 'limits' | 'valueNames'>
+type Range = Pick<NumberParam, 'unit' | 'min' | 'max' | 'step' | 'scale' | 'limits' | 'valueNames' | 'isZeroUnlimited'>
 
 /** Returns a slider around the declared value. Typed values may use the field's whole range. */
 export function rangeOf({ kind, max, min, step, unit, valueNames }: NumberField, value: number): Range {
@@ -30,6 +30,7 @@ export function rangeOf({ kind, max, min, step, unit, valueNames }: NumberField,
     step,
     ...(sliderMax / step > 200 && { scale: 'log' }),
     ...(valueNames && { valueNames }),
+    ...(kind === 'duration' && valueNames?.[0] !== undefined && { isZeroUnlimited: true }),
     limits: { min, max, step: kind === 'integer' ? 1 : PRECISION, reason: 'the system format allows no other values' },
   }
 }

@@ -16,7 +16,7 @@ services:
 export const scratch: Preset<Params> = {
   key: 'scratch',
   title: 'One service without controller delays',
-  watch: 'Drag “Service” or “Database” onto web to give it something to call.',
+  watch: 'Open Add, and drag “Service” or “Database” onto web to give it something to call.',
   description: 'One service whose callers learn at once that a replica has gone.',
   params: { spec },
   acts: [],

@@ -102,4 +102,10 @@ export const corrections: readonly Correction<Params>[] = [
       'A service whose workers only waited for a dependency is no longer diagnosed as overloaded once they are released.',
     affects: () => false,
   },
+  {
+    semantics: 9,
+    description:
+      'A service whose workers wait for a full pool or a saturated dependency is no longer diagnosed as short of workers.',
+    affects: () => false,
+  },
 ]

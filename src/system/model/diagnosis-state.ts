@@ -1,4 +1,5 @@
 import type { Millis } from '../../base/units.ts'
+import { createPace, type Pace } from './pace.ts'
 
 // A node is the index of a service, or the number of services plus the index of a queue. The clients are `CLIENTS`.
 
@@ -97,6 +98,7 @@ export interface CallEvidence {
   /** Moving averages per second, with one time constant for all edges, so that edges can be compared. */
   attemptRate: number
   retryRate: number
+  readonly pace: Pace
 }
 
 export interface ServiceEvidence {
@@ -113,6 +115,7 @@ export interface ServiceEvidence {
   /** The workload's counts a second ago. */
   probeFailures: number
   oomKills: number
+  readonly pace: Pace
 }
 
 /** What the diagnosis remembers. Nothing else in the model reads it, so it has no effect on a run. */
@@ -145,6 +148,7 @@ export const createDiagnosisState = (services: number, queues: number, edges: nu
     pending: 0,
     attemptRate: 0,
     retryRate: 0,
+    pace: createPace(),
   })),
   services: Array.from({ length: services }, () => ({
     queued: 0,
@@ -156,6 +160,7 @@ export const createDiagnosisState = (services: number, queues: number, edges: nu
     isWarming: false,
     probeFailures: 0,
     oomKills: 0,
+    pace: createPace(),
   })),
   suspects: [],
   loadSources: [],

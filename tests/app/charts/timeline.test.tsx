@@ -286,7 +286,7 @@ test('a system keeps its clients’ row below the charts of the selected service
   ).lab!
   const rows = listTimelineRows(lab, 'story', { params: defaults(lab.params), scope: 'b' })
   expect([rows[0], rows.at(-1)]).toMatchObject([
-    { title: 'b: Incoming attempts' },
+    { title: 'b: Completed attempts' },
     { title: 'Clients: Requests', isMain: true },
   ])
 })

@@ -53,7 +53,7 @@ test.each([
   ['a column for each', 'seconds,run1,run2\n0,100,110\n60,200,220\n120,100,110'],
   ['a column of rates for each', 'seconds,rps_trial_1,rps_trial_2\n0,100,110\n60,200,220\n120,100,110'],
   ['a name for each series', table('series', ['Run 1', 'Run 2'])],
-  ['a Prometheus label', prometheus({ job: 'web', run: 'a' }, { job: 'web', run: 'b' })],
+  ['a Prometheus label', prometheus({ job: 'web', run: 'first' }, { job: 'web', run: 'second' })],
 ])('runs with %s are not added up', (_, text) => {
   expect(read(text).load).toBe(FIRST)
 })
@@ -122,6 +122,8 @@ test.each([
   ['kind', ['served', 'rejected']],
   ['key', [200, 404]],
   ['name', ['/cart', '/search']],
+  ['name', ['10.0.0.1', '10.0.0.2:8080']],
+  ['key', ['301', '5xx']],
 ])('the column %s with %j names parts, which are added up without a question', (column, values) => {
   expect(read(table(column, values))).toMatchObject({ load: SUM, answers: undefined })
 })

@@ -1,6 +1,6 @@
 import { RotateCcw } from 'lucide-react'
 import { useEffect, useId, useMemo, useState } from 'react'
-import { sliderStops } from '../../../contract/display/slider-stops.ts'
+import { sliderStops, withZeroLast } from '../../../contract/display/slider-stops.ts'
 import type { NumberParam } from '../../../contract/param.ts'
 import { validRange } from '../../../contract/range.ts'
 import { useRangeInput } from '../../../view/touch/use-range-input.ts'
@@ -42,10 +42,10 @@ export function NumberControl({ param, limits, value, original, hasSlider = true
   const valid = validRange(limits)
   const lowest = Math.min(value, start, original, track.min)
   const highest = Math.max(value, start, original, track.max)
-  const stops = useMemo(
-    () => sliderStops(track, [original, start, lowest, highest]),
-    [track, original, start, lowest, highest],
-  )
+  const stops = useMemo(() => {
+    const ascending = sliderStops(track, [original, start, lowest, highest])
+    return track.isZeroUnlimited ? withZeroLast(ascending) : ascending
+  }, [track, original, start, lowest, highest])
   const index = stops.indexOf(value)
   const changed = value !== original
   const [message, setMessage] = useMessage()

@@ -38,6 +38,7 @@ function rateOf(limit: LimitScope, defaultValue: number, label: string) {
   }
   return numberParam(defaultValue, '/s', label, 'Refill rate of this limit’s token bucket. 0 disables the limit.', {
     valueNames: { 0: 'Unlimited' },
+    isZeroUnlimited: true,
     ...upTo(10_000),
     step: 0.1,
     limits: { step: 1e-8, reason: 'a daily quota is a small fraction of a request per second' },

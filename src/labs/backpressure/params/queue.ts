@@ -103,6 +103,7 @@ export const queueParams = group('mechanism', {
     'A blocked producer discards its item after this long. 0 means no timeout.',
     {
       valueNames: { 0: 'None' },
+      isZeroUnlimited: true,
       min: 0,
       max: 600_000,
       step: 100,

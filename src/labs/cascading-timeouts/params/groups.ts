@@ -171,6 +171,7 @@ const retryTiming = {
     'Limit on all attempts combined when per-attempt timeouts are on. 0 means no limit.',
     {
       valueNames: { 0: 'None' },
+      isZeroUnlimited: true,
       min: 0,
       max: 3_600_000,
       advanced: true,
@@ -227,6 +228,7 @@ export const retryPolicyParams = () =>
       'Sends a duplicate request if there is no response by then (hedgingDelay in gRPC). 0 disables hedging.',
       {
         valueNames: { 0: 'Off' },
+        isZeroUnlimited: true,
         min: 0,
         max: 10_000,
         step: 10,

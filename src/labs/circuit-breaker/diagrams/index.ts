@@ -1,10 +1,11 @@
 import type { Millis } from '../../../base/units.ts'
-import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatTimestamp } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { countedFailures } from '../../../engines/circuit-breaker/breaker.ts'
 import { breakerMachine } from '../../../engines/circuit-breaker/machine.ts'
-import { type BreakerConfig, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
+import { labelTransitions } from '../../../engines/circuit-breaker/machine-labels.ts'
+import { requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { breakerConfigOf } from '../model/config.ts'
 import type { BreakerWorld } from '../model/world.ts'
@@ -42,43 +43,8 @@ function threadsHighlight(
   }
 }
 
-function window(config: BreakerConfig): string {
-  if (config.window === 'calls') return `${config.windowCalls}`
-  return config.windowTime === 0 ? 'all' : `last ${formatDuration(config.windowTime)}`
-}
-
-/** Formats the trip condition as the label of the Closed → Open transition. */
-function openLabel(config: BreakerConfig): string {
-  const above = config.operator === 'above'
-  const count = above ? `over ${config.failuresToOpen}` : `${config.failuresToOpen}`
-  switch (config.trip) {
-    case 'total':
-      return `if ${count} fail<br/>in total`
-    case 'consecutive':
-      return `if ${count} fail<br/>in a row`
-    case 'count':
-      return `if ${count} of ${window(config)}<br/>fail`
-    case 'rate': {
-      const share = formatQuantity(config.failureRateToOpen, 'share')
-      return `if ${above ? 'over ' : ''}${share} of<br/>${window(config)} fail`
-    }
-  }
-}
-
-/** Returns transition labels that show the current settings. */
-export function machineLabels(params: BreakerParams): Readonly<Record<string, string>> {
-  const config = breakerConfigOf(params)
-  const grows = config.openWaitGrowth > 1 ? ' or more' : ''
-  const byRate = config.halfOpenPolicy === 'rate'
-  const probes = config.probesToClose === 1 ? '1 probe<br/>succeeds' : `${config.probesToClose} probes<br/>succeed`
-  return {
-    opens: openLabel(config),
-    opensSlow: `if ${formatQuantity(config.slowRateToOpen, 'share')} of<br/>${window(config)} are slow`,
-    halfOpens: `after<br/>${formatDuration(config.openWait)}${grows}`,
-    closes: byRate ? 'if enough<br/>probes succeed' : `if ${probes}`,
-    reopens: byRate ? 'if too many<br/>probes fail' : 'if a probe<br/>fails',
-  }
-}
+export const machineLabels = (params: BreakerParams): Readonly<Record<string, string>> =>
+  labelTransitions(breakerConfigOf(params))
 
 type Taken = (part: string) => boolean
 

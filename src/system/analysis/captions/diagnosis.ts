@@ -1,21 +1,24 @@
-import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
-import type { Claim } from '../../../contract/system/diagnosis.ts'
+import { formatCount, formatDuration, formatMeasuredRate, formatNumber } from '../../../base/units.ts'
+import type { Claim, Diagnosis } from '../../../contract/system/diagnosis.ts'
 import { describeImbalance, findImbalance } from '../../mechanisms/balancer/why.ts'
 import { describeLimit } from '../../mechanisms/connection-limit/index.ts'
 import { linkName, serviceName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
 import { describeExhaustion } from '../../mechanisms/pool/index.ts'
+import type { PoolPlan } from '../../mechanisms/pool/plan.ts'
 import { isRefusing } from '../../mechanisms/pool/state.ts'
 import { describeQueueCause } from '../../mechanisms/queue/describe.ts'
 import { describeIdleTransactions, findIdleTransactions } from '../../mechanisms/transaction/why.ts'
-import type { CausalStep, Cause, CauseKind } from '../../model/diagnosis-state.ts'
+import type { CausalStep, Cause, CauseKind, Origin } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { countStalled } from '../../model/harm.ts'
+import { readRate } from '../../model/pace.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
 import { findBlockingCall, findCrowdingQueue, findDeadlock, listDraining } from '../../model/symptoms.ts'
 import { plainTitle } from '../../model/titles.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { findTrigger, listCauses } from '../diagnosis/index.ts'
+import { causeWordings } from '../diagnosis/kinds.ts'
 import { findRedelivering } from '../diagnosis/load-sources.ts'
 import { listWorstSteps } from '../diagnosis/worst-steps.ts'
 import { liftLimits } from './blame.ts'
@@ -68,9 +71,29 @@ function describeDeadlock({ plan, world }: Observed, service: number): string | 
   )
 }
 
+/** Says that more requests arrive than are processed. One second's counts say nothing about slow work, so its means do. */
+function compareRates({ now, plan, world }: Observed, service: number): string | undefined {
+  const { pool, recent, total } = world.services[service]!
+  const { operations, workers } = plan.services[service]!
+  const lately = readRate(world.diagnosis.services[service]!.pace, recent.requests)
+  const overall = (1000 * total.requests) / now
+  // The mean of the whole run is more precise, unless the load has changed.
+  const arrivals = Math.abs(lately - overall) < overall / 3 ? overall : lately
+  const capacity = (1000 * workers * pool.readySlots.length) / operationLatency(plan, service).usual
+  if (capacity >= 1 && arrivals >= 1)
+    return recent.requests > 1.1 * recent.succeeded
+      ? `it receives ${formatCount(recent.requests, 'requests')} per second and processes ${formatNumber(recent.succeeded)}`
+      : undefined
+  const [received, processed] = [arrivals, capacity].map(formatMeasuredRate)
+  // Named operations take different times, so the capacity depends on their mix.
+  return operations.length === 1 && arrivals > capacity && received !== processed
+    ? `it receives about ${received} ${received === '1' ? 'request' : 'requests'} per second and can process ${processed}`
+    : undefined
+}
+
 function describeOverload(run: Observed, service: number): string {
   const { plan, world } = run
-  const { queued, recent } = world.services[service]!
+  const { queued } = world.services[service]!
   const name = serviceName(plan, service)
   const subject = `Service ${name} is overloaded`
   const starvation = describeCrowdingQueue(run, service)
@@ -80,9 +103,8 @@ function describeOverload(run: Observed, service: number): string {
   if (crowding) return `${subject}${crowding}.`
   const call = findBlockingCall(world, plan, service)
   if (call) return `Service ${name} has too few workers, and most of them wait for ${serviceName(plan, call.to)}.`
-  const served = `processes ${formatNumber(recent.succeeded)}`
-  if (recent.requests > 1.1 * recent.succeeded)
-    return `${subject}: it receives ${formatCount(recent.requests, 'requests')} per second and ${served}.`
+  const rates = compareRates(run, service)
+  if (rates) return `${subject}: ${rates}.`
   return queued > 0 ? `${subject}, with ${formatCount(queued, 'requests')} queued.` : `${subject}.`
 }
 
@@ -102,15 +124,18 @@ function describeCall(run: Observed, call: EdgePlan, kind: CauseKind): string | 
   return `The timeout ${linkName(plan, call)} is ${formatDuration(call.timeout)}, and a response takes ${usual} on average.`
 }
 
+export const findBusiestPool = ({ plan, world }: Observed, service: number): PoolPlan | undefined =>
+  plan.pools
+    .filter(({ from }) => from === service)
+    .sort((a, b) => world.pools[b.index]!.waiting - world.pools[a.index]!.waiting)[0]
+
 function describePool(run: Observed, service: number): string | undefined {
   const { plan, world } = run
   const rejecting = plan.edges.find(
     ({ from, index, pool }) => from === service && pool && world.health.edges[index]!.recent.rejected > 0,
   )
   if (rejecting) return explainUnsent(run, rejecting)
-  const [busiest] = plan.pools
-    .filter(({ from }) => from === service)
-    .sort((a, b) => world.pools[b.index]!.waiting - world.pools[a.index]!.waiting)
+  const busiest = findBusiestPool(run, service)
   return busiest && describeExhaustion(run, busiest)
 }
 
@@ -264,6 +289,21 @@ function describeTrigger({ plan, world }: Observed): string | undefined {
   return `The trouble started ${call ? `on the call ${linkName(plan, call)}` : `at ${plainTitle(node!)}`}.`
 }
 
+export function locate(plan: Plan, { edge, node }: Origin): Pick<Diagnosis, 'part' | 'partTitle' | 'service'> {
+  const { edges, queues, services } = plan
+  const call = edges[edge ?? -1]
+  if (call) return { part: call.key, partTitle: `the call ${linkName(plan, call)}`, service: services[call.to]!.name }
+  const queue = queues[node - services.length]
+  if (queue)
+    return { part: queue.name, partTitle: `the queue ${plainTitle(queue)}`, service: services[queue.consumer]!.name }
+  const service = services[node]!
+  return { part: service.name, partTitle: plainTitle(service), service: service.name }
+}
+
+/** Names a cause in a clause without figures: "the rate limit of provider rejects requests". */
+export const summarizeCause = (plan: Plan, cause: Origin): string =>
+  causeWordings[cause.kind][1].replace('{}', () => locate(plan, cause).partTitle)
+
 /** The sentences about what is wrong, each of which can be absent. */
 export interface Account {
   /** How the requests fail. */
@@ -272,6 +312,8 @@ export interface Account {
   /** What an autoscaler contributes. It is also one of the factors. */
   readonly scaling?: string | undefined
   readonly otherCauses?: readonly (string | undefined)[]
+  /** Where the trouble started, if that cause has ended. It is also one of the factors. */
+  readonly trigger?: string | undefined
   /** What sustains the failure or adds to it, the most important first. */
   readonly factors?: readonly (string | undefined)[]
   /** Those of the factors that a replay can test. */
@@ -295,7 +337,9 @@ export function describeDiagnosis(run: Observed): Account | undefined {
   const scaling = describeScaling(run, first)
   const redeliveries = describeRedeliveries(run, first)
   const load = describeExtraLoad(run, first)
+  const trigger = describeTrigger(run)
   return {
+    trigger,
     claims: [scaling, redeliveries, load],
     scaling: scaling?.text,
     mechanism: failures,
@@ -315,7 +359,7 @@ export function describeDiagnosis(run: Observed): Account | undefined {
       load?.text,
       scaling?.text,
       first.kind === 'deadlock' ? undefined : describeBlocked(run, first),
-      describeTrigger(run),
+      trigger,
     ],
   }
 }

@@ -1,32 +1,18 @@
 import type { Params } from '../../../contract/param.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import type { Claim, Diagnosis, Diagnostics, Level } from '../../../contract/system/diagnosis.ts'
-import { linkName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
 import { storedIn, sumQueues } from '../../mechanisms/queue/state.ts'
 import { listRetrySuspects } from '../../mechanisms/retry/why.ts'
-import type { Origin } from '../../model/diagnosis-state.ts'
 import { countStuck } from '../../model/harm.ts'
-import type { Plan } from '../../model/plan.ts'
 import type { System } from '../../model/system.ts'
 import { plainTitle } from '../../model/titles.ts'
 import type { SystemWorld } from '../../model/world.ts'
-import { causeWordings } from '../diagnosis/kinds.ts'
 import { watchSettling } from '../settling.ts'
 import { blameCause, listRestarts } from './blame.ts'
-import { describeDiagnosis, findBlockedStep, findLoaded, listShownCauses } from './diagnosis.ts'
+import { tellChain } from './chain.ts'
+import { describeDiagnosis, findBlockedStep, findLoaded, listShownCauses, locate, summarizeCause } from './diagnosis.ts'
 import { OVER_LIMIT } from './failures.ts'
-
-function locate(plan: Plan, { edge, node }: Origin): Pick<Diagnosis, 'part' | 'partTitle' | 'service'> {
-  const { edges, queues, services } = plan
-  const call = edges[edge ?? -1]
-  if (call) return { part: call.key, partTitle: `the call ${linkName(plan, call)}`, service: services[call.to]!.name }
-  const queue = queues[node - services.length]
-  if (queue)
-    return { part: queue.name, partTitle: `the queue ${plainTitle(queue)}`, service: services[queue.consumer]!.name }
-  const service = services[node]!
-  return { part: service.name, partTitle: plainTitle(service), service: service.name }
-}
 
 const countTroubled = ({ clients, messaging, services }: SystemWorld): number =>
   services.reduce((sum, { calling, processing, queued }) => sum + calling + processing + queued, 0) +
@@ -38,7 +24,7 @@ function diagnose(run: Observed): Diagnosis | undefined {
   const [first, second] = listShownCauses(world)
   if (!first) return undefined
   const place = locate(plan, first)
-  const summary = causeWordings[first.kind][1].replace('{}', () => place.partTitle)
+  const summary = summarizeCause(plan, first)
   const { cause, claims: testable = [], factors = [], otherCauses = [], scaling } = describeDiagnosis(run)!
   const statement = cause ?? `The cause is that ${summary}.`
   const factor = factors.find((text) => text !== undefined && text !== cause)
@@ -87,6 +73,7 @@ export function createDiagnostics(system: System): Diagnostics<RunState<Params, 
   ]
   return {
     diagnose: ({ last, now, params, world }) => diagnose({ last, now, plan: planOf(params), world }),
+    tellChain: ({ last, now, params, world }) => tellChain({ last, now, plan: planOf(params), world }),
     listRestarts: ({ last, now, params, world }, since) =>
       listRestarts({ last, now, plan: planOf(params), world }, since),
     countStuck: ({ now, params, world }) => countStuck(world, planOf(params), now),

@@ -57,7 +57,8 @@ function describeRejections(run: Observed, service: number): string | undefined 
   )
 }
 
-function describeEdge(run: Observed, edge: EdgePlan): string | undefined {
+/** Says how most of a call's attempts failed in the last second, unless they only passed on errors. */
+export function describeEdge(run: Observed, edge: EdgePlan): string | undefined {
   const { plan, world } = run
   const { rejected, timeouts } = world.health.edges[edge.index]!.recent
   const errors = world.edges[edge.index]!.recent.failed - timeouts

@@ -64,7 +64,7 @@ function describeLate({ plan, world }: Observed): string | undefined {
 }
 
 /** Says what the clients saw in the last second, or since the start if no second has passed. */
-function summarize(run: Observed, overdue: number, hasOtherTrouble: boolean): string {
+export function summarize(run: Observed, overdue: number, hasOtherTrouble: boolean): string {
   const { now, plan, world } = run
   const isFirstSecond = now < MEASURE_INTERVAL
   const { failed, latency, succeeded } = isFirstSecond ? world.clients.total : world.clients.recent

@@ -3,6 +3,7 @@ import { blameWarmup } from '../../mechanisms/warmup/why.ts'
 import { isActive } from '../../model/controllers/pool.ts'
 import { listPods } from '../../model/controllers/workload.ts'
 import { type CallEvidence, RATE_MEMORY, type ServiceEvidence } from '../../model/diagnosis-state.ts'
+import { samplePace } from '../../model/pace.ts'
 import type { Plan } from '../../model/plan.ts'
 import { countPending } from '../../model/symptoms.ts'
 import type { ServiceState, SystemWorld } from '../../model/world.ts'
@@ -50,6 +51,7 @@ function sampleCall(world: SystemWorld, edge: number, now: Millis): void {
   call.pending = kept * call.pending + SECOND * countPending(world, edge)
   call.attemptRate += (state.recent.requests + rejected - call.attemptRate) / RATE_MEMORY
   call.retryRate += (retries - call.retryRate) / RATE_MEMORY
+  samplePace(call.pace, state.recent.requests)
 }
 
 /** Finds why a service has lost replicas. A new replica that is starting for the first time does not count as lost. */
@@ -79,6 +81,7 @@ function sampleService(world: SystemWorld, plan: Plan, index: number, now: Milli
   service.isWarming = !service.loss && blameWarmup(world, plan, index, now) !== undefined
   service.probeFailures = state.workload.probeFailures
   service.oomKills = state.workload.oomKills
+  samplePace(service.pace, state.recent.requests)
 }
 
 /** Adds the second that has just been measured to the evidence. */

@@ -15,6 +15,7 @@ import { DEGRADED_FROM } from '../../model/machines/status.ts'
 import type { EdgePlan, Plan, QueuePlan } from '../../model/plan.ts'
 import { findDeadlock, hasSlowNetwork, listDraining } from '../../model/symptoms.ts'
 import type { SystemWorld } from '../../model/world.ts'
+import { findBottleneck } from './bottleneck.ts'
 import { countAttempts, countFailures, FADED, ratioOf, timeLostIn, timeOf } from './evidence.ts'
 import {
   type Complaint,
@@ -268,7 +269,15 @@ export class CauseSearch {
     if (kind === 'failedProbes' && isDown && listDraining(world, service).length > 0)
       return this.#blame({ kind: 'draining', node: service })
     if (unevenKinds.includes(kind) && this.#blameImbalance(service)) return true
-    return (loadKinds.includes(kind) && this.#followMisses(service)) || this.#blame({ kind, node: service })
+    return this.#blameService(kind, service)
+  }
+
+  /** Blames a service, unless its load comes from cache misses or its workers wait for a resource that is used up. */
+  #blameService(kind: CauseKind, service: number): boolean {
+    const bottleneck = kind === 'overloaded' ? findBottleneck(this.#world, this.#plan, service) : undefined
+    for (const { from, index, to } of bottleneck?.calls ?? []) this.#record({ from, to, edge: index, effect: 'waits' })
+    const origin = bottleneck ? { kind: bottleneck.kind, node: bottleneck.service } : { kind, node: service }
+    return (loadKinds.includes(origin.kind) && this.#followMisses(origin.node)) || this.#blame(origin)
   }
 
   /** Follows the calls in which a service's workers lose most time. */

@@ -1,4 +1,5 @@
 import { countByState, gauge } from '../../../contract/declare.ts'
+import { labelTransitions } from '../../../engines/circuit-breaker/machine-labels.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import type { CallSpec } from '../../format/types.ts'
 import { edgeDiagramKey } from '../../model/machines/parts.ts'
@@ -25,7 +26,7 @@ export const breaker: EdgeMechanism = {
   probes: (_, edge) => ({
     openBreakers: gauge(`${edge.title}: open breakers`, '', (world) => countBreakers(world, edge).open),
   }),
-  diagrams: (_, edge) => [
+  diagrams: ({ planOf }, edge) => [
     {
       key: edgeDiagramKey(edge, 'breaker'),
       tab: 'Circuit breaker',
@@ -35,6 +36,10 @@ export const breaker: EdgeMechanism = {
         if (breakers.length !== 1)
           return countByState<string>(['closed', 'open', 'halfOpen'], states.map(topLevelState))
         return { current: states, ...(breakers[0] && { since: breakers[0].since }) }
+      },
+      labels(params) {
+        const config = planOf(params).edges[edge.index]?.breaker
+        return config ? labelTransitions(config) : {}
       },
       omits: () => unusedBreakerParts,
     },

@@ -66,7 +66,10 @@ export function operationCharts({ topology }: System, { key, service }: Operatio
     series(`${topology.services[service]!.name}.busy`, 'all operations', 'dashed'),
   ]
   return [
-    bars(`${key}.responses`, 'Incoming attempts', 'per second', NO_REQUEST, outcomes, { floor: 4 }),
+    bars(`${key}.responses`, 'Completed attempts', 'per second', NO_REQUEST, outcomes, {
+      floor: 4,
+      csvTitle: 'Incoming attempts',
+    }),
     lines(`${key}.workers`, 'Busy workers', 'workers', NO_REQUEST, workers, { floor: 4 }),
   ].map((chart) => ({ ...chart, scope: key }))
 }

@@ -20,3 +20,17 @@ export function describeFrequency(
   ]
   return [...parts, ...connection].filter(Boolean).join(' ') || undefined
 }
+
+const toOrdinal = (place: number): string =>
+  `${place}${(place % 100 < 11 || place % 100 > 13 ? ['th', 'st', 'nd', 'rd'][place % 10] : undefined) ?? 'th'}`
+
+/** Says when a request makes a call: "2nd", or "parallel" if it makes all at once. An only call has no place. */
+export function describePlace({ operations }: Plan, { fromOperation, lookupFor, position }: Edge): string | undefined {
+  const caller = operations[fromOperation]
+  if (!caller || caller.listed < 2 || position >= caller.listed || lookupFor !== undefined) return undefined
+  if (caller.parallel && caller.stages.length === 1) return 'parallel'
+  const place =
+    1 +
+    (caller.parallel ? caller.stages.findIndex((stage) => stage.includes(position)) : caller.order.indexOf(position))
+  return toOrdinal(place)
+}

@@ -83,6 +83,9 @@ export const outlierDetection: EdgeMechanism = {
     {
       key: edgeDiagramKey(edge, 'outliers'),
       tab: 'Outlier detection',
+      labels: (params) => ({
+        ejects: `${Number(params[`${edge.key}.outlierDetection.consecutiveErrors`])} errors in a row`,
+      }),
       highlight(world) {
         const views = listViews(world, edge)
         const ejected = countEjected(views)

@@ -1,5 +1,6 @@
 import { NONE } from '../../../base/linked-list.ts'
 import type { Millis } from '../../../base/units.ts'
+import { formatDuration } from '../../../base/units.ts'
 import type { Chart, Probe } from '../../../contract/chart.ts'
 import {
   bars,
@@ -148,6 +149,15 @@ export const queueDiagram = ({ planOf }: System, node: QueueNode): Diagram<Param
     const state = messaging.queues[node.index]!
     const { invisible, waiting } = state.broker
     return { current: [], population: { waiting, delivered: storedIn(state) - waiting - invisible, invisible } }
+  },
+  labels(params) {
+    const { maxDeliveries, visibilityTimeout } = planOf(params).queues[node.index]!.spec
+    const timeout = `after ${formatDuration(visibilityTimeout)}`
+    return {
+      returns: timeout,
+      expires: timeout,
+      ...(maxDeliveries !== undefined && { deadLetters: `at ${maxDeliveries} tries` }),
+    }
   },
   omits(params) {
     const { capacity, maxDeliveries } = planOf(params).queues[node.index]!.spec

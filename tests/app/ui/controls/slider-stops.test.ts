@@ -1,6 +1,6 @@
 import { array, assert, integer, property } from 'fast-check'
 import { expect, test } from 'vitest'
-import { sliderStops } from '../../../../src/contract/display/slider-stops.ts'
+import { sliderStops, withZeroLast } from '../../../../src/contract/display/slider-stops.ts'
 import { type NumberParam, roundToGrid, validValue } from '../../../../src/contract/param.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
 
@@ -95,4 +95,12 @@ test.each(await loadLabs())('the sliders of $id keep their ends, and stop where 
   }
   for (const step of lab.play!.experiment!.steps)
     if ('set' in step && typeof step.to === 'number') expect(listStops(lab.params[step.set])).toContain(step.to)
+})
+
+test('a timeout of None is the last stop, after the longest timeout', () => {
+  const { indexOf, last, valueAt } = withZeroLast(
+    sliderStops({ kind: 'number', unit: 'ms', min: 0, max: 10_000, step: 1, scale: 'log' }),
+  )
+  expect([0, last - 1, last].map(valueAt)).toEqual([1, 10_000, 0])
+  expect([0, 10_000, 1, 0.2].map(indexOf)).toEqual([last, last - 1, 0, 0])
 })

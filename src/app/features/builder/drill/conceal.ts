@@ -43,12 +43,13 @@ export function withAlert({ alert }: Exercise, frame: Frame): Frame {
 
 /** Removes from a frame whatever names the cause: the diagnosis, and the markers of faults other than a release. */
 export function concealFrame({ trigger }: Exercise, frame: Frame): Frame {
-  const { detail, trace, view } = frame
+  const { detail, trace, view, why } = frame
   // One marker stands for all releases, because the first of several would be the trigger.
   const releases = detail?.flags.slice(0, 1).map(({ at }) => ({ at, text: 'release' })) ?? []
   return {
     ...frame,
     ...(view && { view: { ...view, data: concealGraph(view.data as GraphData) } }),
+    ...(why && { why: { part: why.part } }),
     ...(detail && { detail: { ...detail, flags: isRelease(trigger) ? releases : [] } }),
     ...(trace && 'trace' in trace && { trace: { ...trace, trace: concealTrace(trace.trace) } }),
   }

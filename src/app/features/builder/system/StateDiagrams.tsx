@@ -55,7 +55,7 @@ function close(): void {
   useOpenDiagram.setState({ tab: undefined })
 }
 
-/** The open state diagram. It covers the lower part of the graph, or follows it on a page that scrolls. */
+/** The open state diagram. The graph shrinks to make room for it, unless the page scrolls. */
 export function StateDiagram({ lab, natural }: { readonly lab: AnyLab; readonly natural: boolean }) {
   const { shown } = useDiagrams(lab)
   const [heights, setHeights] = useState<DiagramHeights>()

@@ -18,7 +18,7 @@ interface SystemOverviewProps {
   readonly hasEditBar: boolean
 }
 
-/** The graph of a system. The state machines of the selected service or call open over it, so it keeps its size. */
+/** The graph of a system. The state machines of the selected service or call open below it. */
 export default function SystemOverview({ lab, view, natural, hasEditBar }: SystemOverviewProps) {
   const isReadOnly = useContext(ReadOnlyContext)
   return (

@@ -22,6 +22,7 @@ import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained } from '../../../ui/terms/Explained.tsx'
 import { LatestChapters } from '../walkthrough/LatestChapters.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
+import { DiagnosisChain } from './DiagnosisChain.tsx'
 import { PartList } from './PartList.tsx'
 import { getPartLabels, type PartEndpoint, type PartLabels } from './part-labels.ts'
 import { RecipeOffer } from './RecipeOffer.tsx'
@@ -53,14 +54,14 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
     ({ frame, playing }) => !playing && frame?.underway !== undefined && why?.subject?.time !== frame.position.time,
   )
   const isTracing = useSession(({ frame }) => frame?.underway?.isQuery === true)
-  // A system or a design has no account, so its details are the answer.
+  // A design has no account, and a system none for its transitions, so their details are the answer.
   const [hasDetails, setHasDetails] = useState(isSystem(lab) || lab.main === DESIGN)
   const isSelected = useDiagramSelection(({ selection }) => selection !== undefined && selection.part === why?.part)
   const isAnswered = useSession(
     ({ frame, playing }) =>
       !playing && (pinned === undefined ? why?.subject?.time === frame?.position.time : isSelected),
   )
-  useNarratedNote(`why ${pinned}`, isAnswered ? why?.account?.join(' ') : undefined)
+  useNarratedNote(`why ${pinned}`, isAnswered ? toSpokenAnswer(why) : undefined)
   useExplanationRefresh()
   if (pinned === undefined || !labels)
     return (
@@ -69,8 +70,9 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
           <>
             <Sentence subject={why.subject} part={why.part} />
             <Account why={why} />
+            {why.diagnosis && <DiagnosisChain lab={lab} links={why.diagnosis} />}
             {lab.play && !isInWalkthrough && <WhyComparisons lab={lab} why={why} />}
-            {!why.account?.length && !why.taken && (
+            {!why.account?.length && !why.taken && !why.diagnosis && (
               <p className="panel-section note">
                 This caption is not about a single event. Select a transition under Details to trace its causes.
               </p>
@@ -102,6 +104,9 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
     </>
   )
 }
+
+const toSpokenAnswer = (why: Answer | undefined): string | undefined =>
+  (why?.diagnosis?.map(({ text }) => text) ?? why?.account)?.join(' ')
 
 interface DetailsProps {
   readonly isOpen: boolean

@@ -56,7 +56,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !inactive.includes(key))
   const caption = (
     <CaptionBar tab={tab} withSummary={!hasSummary} prefersStep={explainsSteps}>
-      {explainsSteps && <WhyButton />}
+      <WhyButton />
       {lab.play && layout !== 'phone' && <WalkthroughButton />}
     </CaptionBar>
   )

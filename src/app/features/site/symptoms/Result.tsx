@@ -42,11 +42,13 @@ export const FixComparison = memo(function FixComparison({ diagnosis }: { readon
       <h3>{symptom.chart.title}</h3>
       {variants.map(({ name, verdict, shown }) => (
         <figure key={name}>
-          <figcaption>{name}</figcaption>
+          <figcaption>
+            <ToneShape tone={verdict} /> {name}
+          </figcaption>
           <div>
             <VariantChart
               name={name}
-              tone={verdict}
+              isHarm={symptom.chart.isHarm ?? false}
               curve={shown.curve}
               until={until}
               max={max}

@@ -66,7 +66,8 @@ export interface Symptom<Name extends string = string, Probe extends string = st
   setUp(inputs: SymptomInputs<Name>): RunSetup
   readonly assumptions: string
   /** Counters are charted as rates. */
-  readonly chart: { readonly probe: string; readonly title: string }
+  /** `isHarm` draws it in the colour of failure. Other quantities are neutral, whatever the run's verdict. */
+  readonly chart: { readonly probe: string; readonly title: string; readonly isHarm?: true }
   /** The table rows, by probe. */
   readonly metrics: Readonly<Record<Probe, readonly [label: string, unit: Unit]>>
   /** Returns the true peak where other readings give it, because the chart's samples can miss a brief one. */

@@ -198,3 +198,19 @@ test.each(['right', 'down'] as const)('every call of a short chain that runs %s 
     ...layout.routes.keys(),
   ])
 })
+
+test.each([
+  ['in order', 'calls: { b: { timeout: 500ms }, c: {} }', ['1st · 0/s', 'timeout 500 ms'], ['2nd · 0/s', 'no timeout']],
+  ['at once', 'parallel: true, calls: [b, c]', ['parallel · 0/s', 'no timeout'], ['parallel · 0/s', 'no timeout']],
+  [
+    'in stages',
+    'parallel: true, calls: { b: { stage: 2 }, c: {} }',
+    ['2nd · 0/s', 'no timeout'],
+    ['1st · 0/s', 'no timeout'],
+  ],
+])('beside a selection, calls that are made %s show their place and timeout', (_, calls, ...expected) => {
+  const graph = graphOf(`traffic: { to: a, rate: 1, timeout: 3s }\nservices: { a: { ${calls} }, b: {}, c: {} }`)
+  const labels = (withSettings: boolean) => graph.calls.map((call) => fitLabel(call, labelSize(call), withSettings))
+  expect(labels(true)).toEqual([['0/s', 'timeout', '3 s'], ...expected])
+  expect(labels(false)).toEqual([['0/s'], ['0/s'], ['0/s']])
+})

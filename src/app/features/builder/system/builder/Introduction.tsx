@@ -20,6 +20,9 @@ import { Menu } from '../../../../ui/Menu.tsx'
 import { useScenarioSummary } from '../../../play/summary/Headline.tsx'
 import { useSavedName } from '../store.ts'
 
+/** The preset from which users build their own system. */
+const NEW_SYSTEM = 'new'
+
 const titleOf = (text: string): string | undefined => parseSystem(text).spec?.title
 
 /** An incident is a preset with a challenge of the same key. */
@@ -78,6 +81,11 @@ export default function Introduction({ lab }: { readonly lab: AnyLab }) {
         ) : (
           running && <Examples lab={lab} />
         )}
+        {running?.key !== NEW_SYSTEM && (
+          <button type="button" className="button small" onClick={() => choosePreset(lab, NEW_SYSTEM)}>
+            New system
+          </button>
+        )}
         {result && (
           <button type="button" className="button small" onClick={replayPreset}>
             Watch again
@@ -89,10 +97,9 @@ export default function Introduction({ lab }: { readonly lab: AnyLab }) {
 }
 
 function Examples({ lab }: { readonly lab: AnyLab }) {
-  const items = [
-    { key: 'new', label: 'Start from scratch' },
-    ...lab.presets.filter(({ key }) => isIncident(lab, key)).map(({ key, title }) => ({ key, label: title })),
-  ].map((item) => ({ ...item, onSelect: () => choosePreset(lab, item.key) }))
+  const items = lab.presets
+    .filter(({ key }) => isIncident(lab, key))
+    .map(({ key, title }) => ({ key, label: title, onSelect: () => choosePreset(lab, key) }))
   const button = (
     <>
       Open another example <ChevronDown size={14} aria-hidden />

@@ -81,9 +81,6 @@ export function SuggestedFixes({ lab }: { readonly lab: AnyLab }) {
           {formatTimeRemaining(search.elapsed, report.completed / report.total)}
         </p>
       )}
-      <p className="note" role="status" aria-busy={isRunning}>
-        {search.failure === undefined && describeSearch(report, isRunning)}
-      </p>
       {search.failure !== undefined && (
         <LoadError what="The search" failure={search.failure} onRetry={() => suggestFixes(lab, challenge)} />
       )}
@@ -96,6 +93,9 @@ export function SuggestedFixes({ lab }: { readonly lab: AnyLab }) {
         ))}
       {report &&
         offered.map((fix) => <FixCard key={fix.label} fix={fix} report={report} text={text} onApplied={finish} />)}
+      <p className="note" role="status" aria-busy={isRunning}>
+        {search.failure === undefined && describeSearch(report, isRunning)}
+      </p>
       {report && hasFixes && <p className="note">{describeFixMethod(report)}</p>}
     </section>
   )

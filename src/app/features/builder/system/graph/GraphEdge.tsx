@@ -17,7 +17,7 @@ const toHalves = (value: number): number => Math.round(2 * value) / 2
 
 /** A call. Its width grows with the square root of its rate; retries are the outer part of that width. */
 export function GraphEdge({ id }: EdgeProps) {
-  const { calls, emphasis, hasFigures, labels, layout, peakRate, resolution } = useLiveGraph()
+  const { calls, emphasis, hasFigures, labels, layout, peakRate, resolution, selection } = useLiveGraph()
   const call = calls.get(id)
   const route = layout.routes.get(id)
   // Sizes are in drawing units, so a line stays visible from a distance. Many lines are thinner than few.
@@ -33,7 +33,10 @@ export function GraphEdge({ id }: EdgeProps) {
   const firstAttempts = Math.max(1, toHalves(width * (1 - retryShare(call))))
   const isBlocked = isCallBlocked(call)
   const label = hasFigures ? labels.get(id) : undefined
-  const status = [describeRole(call), ...describeCall(call), call.isGuessed && 'has guessed values']
+  const withSettings = [call.scope, call.from, call.to].some(
+    (scope) => scope !== undefined && scope === selection.scope,
+  )
+  const status = [describeRole(call), ...describeCall(call, withSettings), call.isGuessed && 'has guessed values']
     .filter(Boolean)
     .join(', ')
   return (
@@ -50,7 +53,7 @@ export function GraphEdge({ id }: EdgeProps) {
       {layout.routes.size <= MAX_ANIMATED && call.rate > 0 && !isBlocked && !call.isAsync && (
         <path className="graph-requests" d={line} strokeWidth={(firstAttempts + 3) / resolution} />
       )}
-      {label && <Label call={call} box={label} resolution={resolution} />}
+      {label && <Label call={call} box={label} resolution={resolution} withSettings={withSettings} />}
       {!label && (isBlocked || call.role.kind === 'cause') && <Stop at={midpointOf(route)} resolution={resolution} />}
     </Selectable>
   )
@@ -60,12 +63,14 @@ interface LabelProps {
   readonly call: CallData
   readonly box: LabelBox
   readonly resolution: number
+  /** Set while the call or one of its ends is selected. */
+  readonly withSettings: boolean
 }
 
 /** A question mark stands for guessed values. */
-function Label({ call, box, resolution }: LabelProps) {
+function Label({ call, box, resolution, withSettings }: LabelProps) {
   const room = { width: Math.round(box.width * resolution), height: Math.round(box.height * resolution) }
-  const lines = fitLabel(call, room)
+  const lines = fitLabel(call, room, withSettings)
   const height = lines.length * LINE_HEIGHT
   const top = (room.height - height) * box.anchor.y
   const isCause = call.role.kind === 'cause'
@@ -92,7 +97,7 @@ function Label({ call, box, resolution }: LabelProps) {
         // biome-ignore lint/suspicious/noArrayIndexKey: a line keeps its element while its text changes
         <text key={row} x={x} y={top + (row + 0.5) * LINE_HEIGHT}>
           {line}
-          {call.isGuessed && !isCause && line === formatRate(call) && ' ?'}
+          {call.isGuessed && !isCause && line.endsWith(formatRate(call)) && ' ?'}
         </text>
       ))}
     </g>

@@ -1,4 +1,10 @@
-import { formatNumber, formatPercent, formatQuantity } from '../../../../../base/units.ts'
+import {
+  formatDuration,
+  formatMeasuredRate,
+  formatNumber,
+  formatPercent,
+  formatQuantity,
+} from '../../../../../base/units.ts'
 import type { CallData, Flow, GraphData, ServiceData } from '../../../../../system/view-data.ts'
 import type { Size } from '../../../../diagram/fit.ts'
 import { LINE_HEIGHT } from './geometry.ts'
@@ -12,7 +18,7 @@ export type StatusTone = 'fine' | 'caution' | 'failed' | 'idle'
 const DEGRADED = 0.05
 const FAILING = 0.5
 
-export const formatRate = ({ rate }: Flow): string => `${formatNumber(Math.round(rate))}/s`
+export const formatRate = ({ rate }: Flow): string => `${formatMeasuredRate(rate)}/s`
 
 export const formatErrors = ({ errorRatio }: Flow): string =>
   `${errorRatio > 0 && errorRatio < 0.01 ? '<1%' : formatPercent(errorRatio)} errors`
@@ -72,14 +78,22 @@ export const retryShare = ({ rate, retryRate }: CallData): number => (rate > 0 ?
 const describeRetries = (call: CallData): string | undefined =>
   retryShare(call) >= DEGRADED ? `${formatPercent(retryShare(call))} retries` : undefined
 
-/** The lines of a call's label. The errors of a traffic source are shown on the clients. */
-export function describeCall(call: CallData): readonly string[] {
+const describeTimeout = ({ timeout }: CallData): string | undefined =>
+  timeout === undefined ? undefined : timeout < Infinity ? `timeout ${formatDuration(timeout)}` : 'no timeout'
+
+/**
+ * The lines of a call's label. The errors of a traffic source are shown on the clients. `withSettings` adds its place in
+ * the order of calls, and gives the line of one figure to its timeout.
+ */
+export function describeCall(call: CallData, withSettings = false): readonly string[] {
+  const timeout = withSettings ? describeTimeout(call) : undefined
   const errors = call.from !== undefined && call.errorRatio >= DEGRADED && formatErrors(call)
   const hits = call.hitRatio !== undefined && `${formatPercent(call.hitRatio)} hits`
   const lines = [
     call.note,
-    formatRate(call),
-    ...[hits, describeRetries(call), call.isCut ? 'link cut' : errors].filter(Boolean).slice(-2),
+    withSettings && call.place ? `${call.place} · ${formatRate(call)}` : formatRate(call),
+    timeout,
+    ...[hits, describeRetries(call), call.isCut ? 'link cut' : errors].filter(Boolean).slice(timeout ? -1 : -2),
     call.breakers && describeBreakers(call.breakers),
   ]
   return lines.filter((line) => typeof line === 'string')
@@ -101,12 +115,17 @@ export function labelSize({ breakers, from, isAsync, note }: CallData): Size {
 }
 
 /** The lines of a call's label that fit its room. The label of a cause gives the reason instead of figures. */
-export function fitLabel(call: CallData, { width, height }: Size): readonly string[] {
+export function fitLabel(call: CallData, { width, height }: Size, withSettings = false): readonly string[] {
   if (call.role.kind === 'cause') return wrap(describeRole(call), width, Math.floor(height / LINE_HEIGHT))
   // A traffic source's label is too narrow for “link cut”, which its arrow already shows.
   if (call.from === undefined && call.note === undefined)
-    return [formatRate(call), ...(describeRetries(call)?.split(' ') ?? [])]
-  return describeCall(call).flatMap((line) => (line === call.note ? wrap(line, width, MAX_NOTE_LINES) : line))
+    return [
+      formatRate(call),
+      ...((withSettings ? describeTimeout(call) : describeRetries(call))?.split(/(?<=^\S+) /) ?? []),
+    ]
+  return describeCall(call, withSettings).flatMap((line) =>
+    line === call.note ? wrap(line, width, MAX_NOTE_LINES) : line,
+  )
 }
 
 export const formatMeanTime = ({ latency }: NodeData): string =>

@@ -44,7 +44,7 @@ export const duplicateJob = defineSymptom({
   assumptions:
     `Three workers share a lock that is not renewed. Unless the pause is 0, the holder pauses up to ${PAUSES} times per run. ` +
     'Each job ends with one write.',
-  chart: { probe: 'conflictsSoFar', title: 'Total conflicting writes' },
+  chart: { probe: 'conflictsSoFar', title: 'Total conflicting writes', isHarm: true },
   metrics: {
     rightWrites: ['Valid writes', ''],
     conflictsSoFar: ['Conflicting writes', ''],
@@ -137,7 +137,7 @@ export const falseFailureDetection = defineSymptom({
   },
   assumptions:
     'The cluster runs memberlist’s SWIM with one probe per second. 5% of the nodes are partitioned, and packet loss is 1%.',
-  chart: { probe: 'falseDeaths', title: 'Total healthy nodes declared dead' },
+  chart: { probe: 'falseDeaths', title: 'Total healthy nodes declared dead', isHarm: true },
   metrics: { falseSuspicions: ['False suspicions', ''], falseDeaths: ['Wrongly declared dead', ''] },
   judge: ({ falseDeaths }) => gradeValue(falseDeaths, 1),
   criteria: 'A run fails when any node declares a running node dead.',
@@ -200,7 +200,7 @@ export const splitBrain = defineSymptom({
   assumptions:
     'Clients send 20 writes per second. A 12 s partition leaves the leader in the minority, and it does not step down. ' +
     'Quorums are fixed, unlike Kafka’s in-sync replica set, so the success rate does not apply to Kafka.',
-  chart: { probe: 'lost', title: 'Total acknowledged writes lost' },
+  chart: { probe: 'lost', title: 'Total acknowledged writes lost', isHarm: true },
   metrics: {
     confirmed: ['Write success rate', 'share'],
     lost: ['Acknowledged writes lost', ''],

@@ -116,7 +116,7 @@ export const noisyNeighbor = defineSymptom({
   assumptions:
     `The other ${CUSTOMERS} customers send equal traffic. ` +
     'Requests take 40 ms and time out after 1 s. There is no rate limit.',
-  chart: { probe: 'hurt', title: 'Other customers’ failed requests per second' },
+  chart: { probe: 'hurt', title: 'Other customers’ failed requests per second', isHarm: true },
   metrics: {
     hurtShare: ['Others’ error rate', 'share'],
     slowShare: ['Others’ requests over 250 ms', 'share'],

@@ -111,7 +111,7 @@ export const retryStorm = defineSymptom({
     'Service A, whose own caller waits 10 s, calls a service that handles 100 calls per second. ' +
     'Each attempt times out after 1 s. ' +
     'Calls queue during the outage, and the service processes them even after the caller has timed out.',
-  chart: { probe: 'failed', title: 'Failed requests per second' },
+  chart: { probe: 'failed', title: 'Failed requests per second', isHarm: true },
   metrics: {
     answered: ['Succeeded', ''],
     failed: ['Failed', ''],
