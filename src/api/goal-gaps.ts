@@ -191,7 +191,10 @@ export function describeGoalGap({ lab, notation, shared }: RunRequest, goal: Goa
       `and the run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
     )
   if (kind === 'fewCalls')
-    return `${passed}, but the run of ${formatDuration(at)} counted only ${formatQuantity(value ?? 0, 'calls')}. Use ${until} for a longer run.`
+    return (
+      `${passed}, but the run of ${formatDuration(at)} counted only ${formatQuantity(value ?? 0, 'calls')}. ` +
+      `Use ${until} for a longer run.`
+    )
   const amount = value === null ? 'no result' : formatQuantity(value, lab.probes[omits ?? goal.probe]!.unit)
   const advice =
     use === undefined

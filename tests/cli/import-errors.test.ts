@@ -34,7 +34,8 @@ test('a column that could name runs or parts is added up, with a warning that sa
   const text = 'seconds,batch,rps\n0,1,100\n60,1,200\n0,2,110\n60,2,220'
   writeFileSync(path, text)
   const save = (file: string) => runSimCommand(['--save', '--lab', 'autoscaling', '--import', file], labs)
-  const [added, chosen] = [await save(path), await save(`${path}#batch=2`)]
+  const added = await save(path)
+  const chosen = await save(`${path}#batch=2`)
   expect(JSON.parse(added.stdout).params.trace).toBe('0:210,60:420')
   expect(added.stderr).toMatch(/or repeated runs\? Choose with --import 'file#batch=\*' .* 'file#batch=1'/)
   expect(JSON.parse(chosen.stdout).params.trace).toBe('0:110,60:220')

@@ -13,8 +13,12 @@ const PART_COLUMN = new RegExp(
     `topic|cluster|region|zone|country|tenant|customer|client|user|thread|worker)s?${NUMBERING}$`,
 )
 /** Values that only a part has: a status code or class, a path, an address, a method or an outcome. */
-const PART_VALUE =
-  /^(?:[1-5]xx|20[0-6]|30[1-8]|4[0-5]\d|50[0-4]|\/.*|\d+(?:\.\d+){3}(?::\d+)?|get|post|put|patch|delete|head|o?ko?|success\w*|fail\w*|errors?|served|accepted|allowed|rejected|dropped|throttled)$/i
+const PART_VALUES = [
+  /^(?:[1-5]xx|20[0-6]|30[1-8]|4[0-5]\d|50[0-4])$/i,
+  /^(?:\/.*|\d+(?:\.\d+){3}(?::\d+)?)$/,
+  /^(?:get|post|put|patch|delete|head)$/i,
+  /^(?:ok|ko|success\w*|fail\w*|errors?|served|accepted|allowed|rejected|dropped|throttled)$/i,
+]
 /** A run in a series' own name: `rps_run2`, `Trial 3` or `requests{run="b"}`. */
 const RUN_IN_NAME = /(?<![a-z])(run|trial)(?:[ _#-]*(\d+)|(?:_id)?="([^"]*)")/i
 /** The answer that adds up all values of a column, as in `batch=*`. */
@@ -61,7 +65,7 @@ function listDivisions(series: readonly Series[]): readonly Division[] {
 const namesRuns = ({ column }: Division): boolean => RUN_COLUMN.test(toWords(column))
 
 const namesParts = ({ column, values }: Division): boolean =>
-  PART_COLUMN.test(toWords(column)) || values.every((value) => PART_VALUE.test(value))
+  PART_COLUMN.test(toWords(column)) || values.every((value) => PART_VALUES.some((pattern) => pattern.test(value)))
 
 /** Keeps, at each time, the first of the runs that have it. The series lose their run's name. */
 function mergeRuns(series: readonly Series[], { labels }: Division, runs: readonly string[]): readonly Series[] {

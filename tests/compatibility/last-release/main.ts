@@ -30,7 +30,8 @@ const { values: options } = parseArgs({
   options: { from: { type: 'string' }, to: { type: 'string' }, only: { type: 'string' } },
 })
 const { from = readLastRelease(), only = '', to } = options
-const [earlier, later] = [await loadCli(from), await loadCli(to)]
+const earlier = await loadCli(from)
+const later = await loadCli(to)
 const folder = mkdtempSync(join(tmpdir(), 'setpoint-release-'))
 
 async function listCases(input: Input): Promise<readonly Case[]> {
@@ -73,7 +74,8 @@ const counts = { diagram: 0, load: 0, configuration: 0, twins: 0, corrected: 0, 
 
 /** Prints the differences that no correction excuses. Returns false if neither release can read the input. */
 async function compare(own: Case): Promise<boolean> {
-  const [before, after] = [await read(earlier, own), await read(later, own)]
+  const before = await read(earlier, own)
+  const after = await read(later, own)
   const differences = listDifferences(before, after, own.text)
   const matching = corrections.filter(({ input, lab }) => lab === own.lab && input.test(own.text))
   const unexcused = differences.filter(({ kind }) => {

@@ -40,8 +40,9 @@ function listPath({ plan, world }: Observed, { steps }: Cause): readonly CausalS
 function describeBlocked(run: Observed, edge: EdgePlan): string | undefined {
   const { calling, processing, queued } = run.world.services[edge.from]!
   if (queued === 0 || findBlockingCall(run.world, run.plan, edge.from)?.to !== edge.to) return undefined
-  const workers = `${formatNumber(calling)} of the ${formatNumber(calling + processing)} busy workers of ${nameNode(run, edge.from)}`
-  return `${workers} wait for ${nameNode(run, edge.to)}, with ${formatCount(queued, 'requests')} queued behind them.`
+  const workers = `${formatNumber(calling)} of the ${formatNumber(calling + processing)} busy workers`
+  const behind = `with ${formatCount(queued, 'requests')} queued behind them`
+  return `${workers} of ${nameNode(run, edge.from)} wait for ${nameNode(run, edge.to)}, ${behind}.`
 }
 
 function describeEffect(run: Observed, edge: EdgePlan, { effect }: CausalStep): string {
@@ -72,7 +73,8 @@ function tellCall(run: Observed, edge: EdgePlan, step: CausalStep): readonly Cha
 function tellStep(run: Observed, step: CausalStep): readonly ChainLink[] {
   const edge = run.plan.edges[step.edge ?? -1]
   if (edge) return tellCall(run, edge, step)
-  const [from, to] = [nameNode(run, step.from), nameNode(run, step.to)]
+  const from = nameNode(run, step.from)
+  const to = nameNode(run, step.to)
   const texts = {
     misses: `The cache misses overload ${from}.`,
     connections: `Service ${to} holds the connections of ${from}.`,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { findHomeworkStop } from '../../../../../src/app/features/course/outline/homework.ts'
 
-const [FIRST, SECOND, THIRD] = ['circuit-breaker/1.1', 'circuit-breaker/1.2', 'circuit-breaker/1.3']
-const HOMEWORK = [FIRST, SECOND, THIRD]
+const HOMEWORK = ['circuit-breaker/1.1', 'circuit-breaker/1.2', 'circuit-breaker/1.3']
+const [FIRST, SECOND, THIRD] = HOMEWORK
 const HAND_IN = `#/evening?tasks=${HOMEWORK.join()}`
 
 function solved(...keys: string[]) {
