@@ -28,8 +28,7 @@ export function DiagnosisChain({ lab, links }: DiagnosisChainProps) {
               </span>
               <span className="chain-text">
                 {role === 'cause' && <b>Cause: </b>}
-                <Quantities text={text} />{' '}
-                {setting !== undefined && <SettingButton lab={lab} name={setting} />}
+                <Quantities text={text} /> {setting !== undefined && <SettingButton lab={lab} name={setting} />}
               </span>
             </li>
           ))}
