@@ -21,8 +21,12 @@ function describePath({ params }: AnyLab, path: string): string {
   return `${key === path ? `“${label}”` : words} on ${scopeTitle}`
 }
 
+/** Lists what a second system has that the first lacks: "retry on web → orders". */
+export const listAddedParts = (first: AnyLab, second: AnyLab): readonly string[] =>
+  listExtraPaths(second, first).map((path) => describePath(second, path))
+
 /** Lists what a second system adds to the first or removes from it: "with retry on web → orders". */
 export const listStructureChanges = (first: AnyLab, second: AnyLab): readonly string[] => [
-  ...listExtraPaths(second, first).map((path) => `with ${describePath(second, path)}`),
-  ...listExtraPaths(first, second).map((path) => `without ${describePath(first, path)}`),
+  ...listAddedParts(first, second).map((part) => `with ${part}`),
+  ...listAddedParts(second, first).map((part) => `without ${part}`),
 ]

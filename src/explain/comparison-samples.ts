@@ -1,9 +1,10 @@
 // Plays copies of a comparison's two runs through its period.
+
 import type { Millis } from '../base/units.ts'
 import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { playSpeedOf } from '../contract/play.ts'
-import { readOutcome } from '../contract/without.ts'
+import { readOutcome, withoutOf } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
 import {
   findPeriod,
@@ -34,13 +35,13 @@ export interface SampleRequest {
 }
 
 function readSample(lab: AnyLab, run: AnySimulation): RunSample {
-  if (!lab.play) throw new Error(`${lab.id} has no figures to compare.`)
+  const without = withoutOf(lab)
   const { kind, tone } = readCondition(lab, run)
-  const outcome = readOutcome(lab.play.without, run, lab.interceptions?.(run.world), { tone })
+  const outcome = readOutcome(without, run, lab.interceptions?.(run.world), { tone })
   const figures = { ...outcome.figures }
-  for (const [key, { failures }] of Object.entries(lab.play.without.gains))
+  for (const [key, { failures }] of Object.entries(without.gains))
     if (failures) figures[toFailuresKey(key)] = failures.read(run.world, run.params, run.now)
-  const hasLatentFault = lab.play.without.hasLatentFault?.(run.world, run.now)
+  const hasLatentFault = without.hasLatentFault?.(run.world, run.now)
   return { outcome: { ...outcome, figures }, hasLatentFault, condition: { tone, ...(kind !== undefined && { kind }) } }
 }
 

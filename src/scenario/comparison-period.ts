@@ -1,6 +1,8 @@
 // The period that a comparison covers, and the instant in it at which the two runs differ most.
+
 import type { Millis } from '../base/units.ts'
 import { type Caption, severityOf } from '../contract/caption.ts'
+import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { PLAY, playSpeedOf } from '../contract/play.ts'
 import type { Figure, RunOutcome } from '../contract/without.ts'
@@ -107,7 +109,9 @@ export function planPeriod(
   const lastChange = Math.max(own.acts.at(-1)?.at ?? 0, ...changes)
   const lastStart = Math.max(...troubles.map((each) => each.start))
   const usual = presetScenario(lab, PLAY).params
-  const timer = Math.max(...chosen.map((run) => findLongestTimer(lab, paramsAt(lab, run, lastChange), usual)))
+  const timer = Math.max(
+    ...chosen.map((run) => findLongestTimer(labOf(lab, run.params), paramsAt(lab, run, lastChange), usual)),
+  )
   return {
     ...start,
     earliestEnd: Math.max(lastChange + CALM * speed, lastStart + REACTION * speed),

@@ -1,4 +1,5 @@
 // The verdict of a comparison. Play, a story's last beat, a slide and a clip all take theirs from `judgeComparison`.
+
 import { formatEventTime, type Millis } from '../base/units.ts'
 import type { LabComparison, ShownReason, Situation } from '../contract/comparison.ts'
 import { designOf } from '../contract/design/design-slot.ts'
@@ -13,7 +14,7 @@ import {
 } from '../contract/display/comparison-text.ts'
 import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { type Figure, figuresOf, isHarm, type RunOutcome, type Without } from '../contract/without.ts'
+import { type Figure, figuresOf, isHarm, type RunOutcome, type Without, withoutOf } from '../contract/without.ts'
 import {
   findGreatestDifference,
   type Period,
@@ -73,11 +74,6 @@ export function readSituation(lab: AnyLab, scenario: Scenario, from: Millis, to:
     did: (...names) => acts.some((act) => names.includes(act.do ?? '')),
     had: (test) => times.some((time) => test(paramsAt(lab, scenario, time))),
   }
-}
-
-function withoutOf(lab: AnyLab): Without {
-  if (!lab.play) throw new Error(`${lab.id} has no figures to compare.`)
-  return lab.play.without
 }
 
 /** Returns one of the figures or causes by which a comparison is judged. */

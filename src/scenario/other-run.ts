@@ -1,13 +1,17 @@
 // Derives the scenario and the title of a comparison's other run from its value.
+
 import { capitalize, formatEventTime, type Millis } from '../base/units.ts'
 import type { Removable } from '../contract/comparison.ts'
+import { labOf } from '../contract/derive.ts'
 import { DESIGN, designOf } from '../contract/design/design-slot.ts'
 import { formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, getParam, type ParamValues } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import type { Without } from '../contract/without.ts'
+import { withoutOf } from '../contract/without.ts'
 import { withoutEpisode } from './episode-edits.ts'
 import { nameEpisode } from './episode-text.ts'
 import { type Episode, listEpisodes } from './episodes.ts'
@@ -16,6 +20,8 @@ import { paramsAt } from './run.ts'
 import { type OtherRun, presetScenario, type Scenario, withSettings } from './scenario.ts'
 import { differingFrom } from './setting-changes.ts'
 import { listDiffering, nameSettings } from './setting-names.ts'
+import { nameSystem } from './system-titles.ts'
+import { supportsAct, toOtherSystem } from './system-versus.ts'
 import { withVersus } from './variation.ts'
 import { withoutMechanism } from './without.ts'
 
@@ -48,8 +54,10 @@ type Derived = Pick<ResolvedRun, 'scenario' | 'name' | 'title'> & Partial<Resolv
 const MAX_HEADING = 9
 
 /** Returns the lab with some of its figures, or its way to turn the mechanism off, replaced. */
-export const withFigures = (lab: AnyLab, changes: Partial<Without>): AnyLab =>
-  ({ ...lab, play: { ...lab.play, without: { ...lab.play!.without, ...changes } } }) as AnyLab
+export function withFigures(lab: AnyLab, changes: Partial<Without>): AnyLab {
+  const without = { ...withoutOf(lab), ...changes }
+  return (isSystem(lab) ? { ...lab, figures: without } : { ...lab, play: { ...lab.play, without } }) as AnyLab
+}
 
 /** Returns the lab as if a further mechanism were its main one. */
 export function focusOn(lab: AnyLab, { gain, hint, name, set }: Removable): AnyLab {
@@ -180,6 +188,26 @@ function changeSettings(
   }
 }
 
+/** The other system lacks the faults of parts that only the user's has. */
+function changeSystem(lab: AnyLab, scenario: Scenario, overrides: ParamValues, ownLabel: string): Derived {
+  const own = { lab, params: scenario.params }
+  const other = {
+    lab: labOf(lab, { ...scenario.params, ...overrides }),
+    params: toOtherSystem(lab, scenario, overrides),
+  }
+  const acts = withVersus(lab, scenario, overrides).acts.filter((act) => supportsAct(other.lab, act))
+  const name = nameSystem(other, own)
+  const ownName = nameSystem(own, other)
+  return {
+    scenario: { ...scenario, params: other.params, acts },
+    name,
+    title: `With ${name || 'the same settings'}`,
+    ownTitle: ownName ? `${ownLabel}: ${ownName}` : ownLabel,
+    ownName,
+    headings: [ownLabel, 'Other run'],
+  }
+}
+
 /** Returns the two values of a setting, such as "2 s" and "15 s", if they are short. */
 function findValueHeadings(lab: AnyLab, name: string, ...runs: readonly ParamValues[]): Derived['headings'] {
   const [own = '', other = ''] = runs.map((run) => capitalize(formatParamValue(getParam(lab, name), run[name] ?? '')))
@@ -196,6 +224,7 @@ export function resolveOtherRun(
   ownLabel = 'Your run',
 ): ResolvedRun {
   function derive(): Derived {
+    if (other.kind === 'settings' && isSystem(lab)) return changeSystem(lab, scenario, other.overrides, ownLabel)
     if (other.kind === 'settings') return changeSettings(lab, scenario, other.overrides, time, ownLabel)
     if (other.kind === 'action') return leaveOut(lab, scenario, other.episode, other.onlyEnd)
     if (other.kind === 'resized') return resizeAction(lab, scenario, other, ownLabel)

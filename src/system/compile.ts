@@ -2,6 +2,7 @@ import type { CompiledLab } from '../contract/derive.ts'
 import { eraseTypes } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { Derivation } from '../contract/system/lab.ts'
+import type { Without } from '../contract/without.ts'
 import { createDiagnostics } from './analysis/captions/diagnostics.ts'
 import { withGuessNote } from './analysis/captions/guess-note.ts'
 import { createCaption, describeEvent } from './analysis/captions/index.ts'
@@ -11,6 +12,7 @@ import { createActs, planFaults } from './declarations/acts.ts'
 import { createCharts, createMetrics } from './declarations/charts.ts'
 import { createDiagrams } from './declarations/diagrams.ts'
 import { createExporters } from './declarations/exporters.ts'
+import { createFigures } from './declarations/figures.ts'
 import { createOverdue } from './declarations/overdue.ts'
 import { createParams } from './declarations/params.ts'
 import { createProbes } from './declarations/probes.ts'
@@ -38,6 +40,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
   const queue = spec.queues?.[0]
   const entry = source?.to ?? queue!.consumer
   const load = source ? `traffic.${loadSetting(source)}` : `${queue!.name}.rate`
+  const probes = createProbes(system)
   const titled = createScopeTitler(system.topology)
   return {
     params: titled.record(createParams(system)),
@@ -48,12 +51,13 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     ...eraseTypes({
       diagrams: titled.list(createDiagrams(system)),
       views: createViews(system),
-      probes: createProbes(system),
+      probes,
       overdue: createOverdue(system),
       condition: withGuessNote(spec, createCaption(system)),
       invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
       describeEvent: (event: SystemEvent) => describeEvent(system.topology, event),
     }),
+    figures: createFigures(system, probes) as Without,
     main: 'status',
     status(world: SystemWorld) {
       const key = shownStatus(world)

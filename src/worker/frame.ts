@@ -3,7 +3,7 @@ import type { AnyLab, Highlight } from '../contract/lab.ts'
 import { getParam, type Scoped } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { findSelector } from '../contract/timeline.ts'
-import { readOutcome } from '../contract/without.ts'
+import { findWithout, readOutcome } from '../contract/without.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import { readCaption } from '../explain/caption.ts'
@@ -65,7 +65,7 @@ export function buildFrame(
   const hasScopes = Object.values<Scoped>(lab.probes).some(({ scope }) => scope !== undefined)
   const probes = hasScopes ? shownProbes(lab, isShown) : undefined
   const caption = readCaption(lab, simulation)
-  const without = lab.play?.without
+  const without = findWithout(lab)
   const tracked = lab.play?.sendOne?.stops(simulation.world) ?? []
   const { speed = 1 } = request
   return {

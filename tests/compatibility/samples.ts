@@ -124,7 +124,7 @@ const shownRun: SavedRun = { ...sampleTabRun, view: 'flow', preset: 'play' }
 export const sampleComparedRuns: Readonly<Record<string, SavedRun>> = {
   none: { ...shownRun, comparison: { kind: 'none' } },
   without: { ...shownRun, comparison: { kind: 'without' } },
-  settings: { ...shownRun, comparison: { kind: 'settings', overrides: { openWait: 2000 }, editing: 'first' } },
+  settings: { ...shownRun, comparison: { kind: 'settings', overrides: { openWait: 2000 } } },
   tuning: {
     ...shownRun,
     comparison: {

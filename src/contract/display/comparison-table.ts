@@ -1,6 +1,7 @@
 // The table of a comparison, from the figures that a lab declares.
+
 import type { AnyLab } from '../lab.ts'
-import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
+import { type Figure, figuresOf, type RunOutcome, type Without, withoutOf } from '../without.ts'
 import { listClearDifferences } from './comparison-text.ts'
 import { findLargest, formatCell, formatGap } from './differences.ts'
 
@@ -42,7 +43,7 @@ export function toCompared(
   start?: RunOutcome['figures'],
   isSinceSwitch = false,
 ): RunOutcome {
-  const without = lab.play!.without
+  const without = withoutOf(lab)
   const figures = Object.entries({ ...figuresOf(without), ...without.causes }).map(([key, figure]) => {
     const total = outcome.figures[key] ?? NaN
     const value = start ? countSince(figure, total, start[key] ?? 0, isSinceSwitch) : total
@@ -75,7 +76,7 @@ export function listComparisonRows(
   quoted: readonly string[],
   { isFault = false, showsAll = false }: RowOptions = {},
 ): readonly ComparisonRow[] {
-  const without = lab.play!.without
+  const without = withoutOf(lab)
   const { causes, effects, gains, prices } = without
   const figures: Without['gains'] = { ...gains, ...prices, ...effects, ...causes }
   const valuesOf = (key: string): readonly number[] => [own.figures[key]!, other.figures[key]!]

@@ -1,8 +1,9 @@
 // Words the difference between two runs: one gain and one price. `scenario/comparison.ts` makes the verdict of it.
+
 import { pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
-import { type Figure, figuresOf, isHarm, type RunOutcome, type Without } from '../without.ts'
+import { type Figure, figuresOf, isHarm, type RunOutcome, type Without, withoutOf } from '../without.ts'
 import {
   type Difference,
   formatCell,
@@ -98,11 +99,6 @@ function compose(
   const second = opposite ? ` ${lead.isBetter ? 'In return' : 'However'}, ${tellSecond(opposite, isBrief)}.` : ''
   const figures = [lead, cause, opposite].flatMap((each) => each?.key ?? [])
   return { kind, text: `${opening} ${tellValues(lead, isBrief)}${because}.${second}`, figures }
-}
-
-function withoutOf(lab: AnyLab): Without {
-  if (!lab.play) throw new Error(`${lab.id} has no run without its mechanism`)
-  return lab.play.without
 }
 
 const isComparable = ({ definedBy = '' }: Figure, own: RunOutcome, other: RunOutcome): boolean =>

@@ -2,6 +2,7 @@ import type { ActEquality, EditedAct } from '../edited-act.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
 import type { PlannedAct } from '../preset.ts'
+import type { Without } from '../without.ts'
 import type { Diagnostics } from './diagnosis.ts'
 import type { FaultResponse } from './fault-response.ts'
 import type { RemedyRules } from './remedies.ts'
@@ -56,6 +57,8 @@ export interface SystemLab extends AnyLab {
   status(world: unknown): { readonly key: string; readonly label: string }
   /** What a search for weak points needs to know about the system with these settings. */
   readonly faultResponse: (params: ParamValues) => FaultResponse
+  /** The figures by which it is compared with another system. */
+  readonly figures: Without
   /** Reads the diagnosis behind the caption. */
   readonly diagnostics: Diagnostics<Parameters<AnyLab['condition']>[0], unknown>
   /** Loads the rules for suggested fixes. */

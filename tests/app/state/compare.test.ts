@@ -1,12 +1,12 @@
 import { beforeEach, expect, test } from 'vitest'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
-import { promoteRunB, setRunBParam, stopComparing } from '../../../src/app/state/run/compare.ts'
+import { compareWith, stopComparing } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, play, seek, zoomTo } from '../../../src/app/state/run/playback.ts'
 import { replayRun } from '../../../src/app/state/run/replay.ts'
 import { openPreset, setParam, triggerAction } from '../../../src/app/state/run/run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
-import { compareSettings } from '../../../src/app/state/run/tuning.ts'
+import { compareSettings, swapRuns } from '../../../src/app/state/run/tuning.ts'
 import { useOtherRun } from '../../../src/app/state/session/other-run.ts'
 import { subscribeToRun, useSession } from '../../../src/app/state/session/session.ts'
 import type { Params } from '../../../src/contract/param.ts'
@@ -103,8 +103,7 @@ test('while its chart data is not due, a playing second run does not keep asking
 test('overrides apply from time 0, with the same seed and actions', async () => {
   void triggerAction(deed)
   await advanceFrames(4)
-  compareSettings()
-  setRunBParam(name, other)
+  compareWith({ [name]: other })
   await advanceFrames(8)
   expect(second().frame?.params[name]).toBe(other)
   expect(first().frame?.params[name]).not.toBe(other)
@@ -114,8 +113,7 @@ test('overrides apply from time 0, with the same seed and actions', async () => 
 })
 
 test('playback and actions apply to both runs', async () => {
-  compareSettings()
-  setRunBParam(name, other)
+  compareWith({ [name]: other })
   play()
   await advanceFrames(30)
   void triggerAction(deed)
@@ -128,8 +126,7 @@ test('playback and actions apply to both runs', async () => {
 })
 
 test('an action after rewinding branches both runs', async () => {
-  compareSettings()
-  setRunBParam(name, other)
+  compareWith({ [name]: other })
   void triggerAction(deed)
   await advanceFrames(10)
   seek(1000)
@@ -141,32 +138,29 @@ test('an action after rewinding branches both runs', async () => {
 })
 
 test('changing the first run preserves the overrides of the second', async () => {
-  compareSettings()
-  setRunBParam(name, other)
+  compareWith({ [name]: other })
   setParam(name, param?.kind === 'number' ? param.min : 0)
   await advanceFrames(10)
   expect(second().frame?.params[name]).toBe(other)
 })
 
-test('promoting the second run makes it current and closes its worker', async () => {
-  compareSettings()
-  setRunBParam(name, other)
+test('Swap continues with the other run, and ending the comparison closes its worker', async () => {
+  compareWith({ [name]: other })
   await advanceFrames(8)
   const workers = open
-  promoteRunB()
+  swapRuns()
   await advanceFrames(8)
-  expect(useSession.getState().comparison.kind).toBe('none')
+  stopComparing()
   expect(first().frame?.params[name]).toBe(other)
   expect(first().frame?.position.time).toBe(3000)
   expect(open).toBe(workers - 1)
 })
 
 test('a failed second run ends the comparison, and Retry restores its overrides', async () => {
-  compareSettings()
-  setRunBParam(name, other)
+  compareWith({ [name]: other })
   await advanceFrames(8)
   failing = true
-  setRunBParam('doors', 2)
+  compareWith({ [name]: other, doors: 2 })
   await advanceFrames(4)
   failing = false
   expect(useSession.getState().comparison.kind).toBe('none')
@@ -177,8 +171,7 @@ test('a failed second run ends the comparison, and Retry restores its overrides'
 })
 
 test('opening another lab or ending the comparison clears its state', async () => {
-  compareSettings()
-  setRunBParam(name, other)
+  compareWith({ [name]: other })
   await advanceFrames(4)
   stopComparing()
   expect(useSession.getState().comparison).toEqual({ kind: 'none' })
@@ -189,7 +182,7 @@ test('a second run that hits a limit names the setting and waits for a change', 
   played = crowdingLab
   compareSettings()
   played = lab
-  setRunBParam('jamsAfter', 1)
+  compareWith({ jamsAfter: 1 })
   await advanceFrames(300)
   expect(first().notices[0]?.lines[0]).toMatch(
     /^This run exceeds the limit of 262,144 pending events.* “Jams after” at 1 call/,
@@ -197,14 +190,13 @@ test('a second run that hits a limit names the setting and waits for a change', 
   const before = sent
   await advanceFrames(10)
   expect(sent).toBe(before)
-  setRunBParam('jamsAfter', 30)
+  compareWith({ jamsAfter: 30 })
   await advanceFrames(10)
   expect(second().frame?.position.time).toBe(first().frame?.position.time)
 })
 
 test('a comparison is part of the link for as long as it lasts', async () => {
-  compareSettings()
-  setRunBParam(name, other)
+  compareWith({ [name]: other })
   await advanceFrames(4)
   expect(toSharedScenario(first())?.versus).toEqual({ [name]: other })
   stopComparing()

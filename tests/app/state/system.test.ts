@@ -1,10 +1,12 @@
 // @vitest-environment happy-dom
+
 import { beforeEach, expect, test } from 'vitest'
 import { applyFix } from '../../../src/app/features/builder/system/fixes/fix-actions.ts'
 import { runSystem } from '../../../src/app/features/builder/system/run-system.ts'
 import { useEditReport } from '../../../src/app/features/builder/system/store.ts'
 import { getCurrentRun, toSystemText } from '../../../src/app/features/builder/system/system-text.ts'
-import { compareWith, promoteRunB, selectOverrides, stopComparing } from '../../../src/app/state/run/compare.ts'
+import { compareWith, stopComparing } from '../../../src/app/state/run/compare.ts'
+import { swapRuns } from '../../../src/app/state/run/tuning.ts'
 import '../../../src/app/state/run/comparison-run.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, play, seek } from '../../../src/app/state/run/playback.ts'
@@ -171,20 +173,23 @@ test('a restart keeps the faults of the specification', async () => {
   expect(state().frame?.scenario.acts).toEqual(shop.plannedActs)
 })
 
-test('a comparison follows an edit and keeps the settings that still exist', async () => {
+test('an edit during a comparison leaves the other system as it is', async () => {
   compareWith({ 'order-db.workers': 9, '目录.workers': 9 })
   await settle()
   runSystem(smallShopText, 'edit')
   await settle()
-  expect(state().comparison.kind).toBe('settings')
-  expect(selectOverrides(state())).toEqual({ 'order-db.workers': 9 })
-  expect(useOtherRun.getState().frame?.params).toEqual({ ...specScenario(small).params, 'order-db.workers': 9 })
+  expect(state().frame?.params).toEqual(specScenario(small).params)
+  expect(useOtherRun.getState().frame?.params).toEqual({
+    ...specScenario(shop).params,
+    'order-db.workers': 9,
+    '目录.workers': 9,
+  })
 })
 
 test('continuing with a second system leaves no parameter of the first', async () => {
   compareWith(specDifferences(shop, small))
   await settle()
-  promoteRunB()
+  swapRuns()
   await settle()
   expect(state().frame?.scenario).toEqual(specScenario(small))
 })

@@ -8,7 +8,6 @@ import { selectCurrentSequence, useSequences } from '../../features/sharing/pres
 import { openDialog } from '../../state/page/dialogs.ts'
 import { showResultsTab, showSideTool } from '../../state/page/panels.ts'
 import { startOver } from '../../state/routing/choose-preset.ts'
-import { compareWith, stopComparing, useIsComparing } from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
 import { selectExperiment } from '../../state/session/experiment.ts'
 import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
@@ -90,13 +89,9 @@ function useImports(lab: AnyLab): readonly MenuItem[] {
 }
 
 function useTools(lab: AnyLab): readonly MenuItem[] {
-  const comparing = useIsComparing()
   const stops = useStopsItem(lab)
-  const toggle = comparing ? stopComparing : () => compareWith({})
   return [
     ...inGroup('Analyse', [
-      // Play has this among its settings.
-      ...(lab.play ? [] : [{ key: 'compare', label: 'Compare settings', checked: comparing, onSelect: toggle }]),
       { key: 'sweep', label: 'Sweep', onSelect: () => openDialog({ shown: 'sweep' }) },
       { key: 'goals', label: 'Goals', onSelect: () => showSideTool('goals') },
       { key: 'details', label: 'Run details', onSelect: () => showResultsTab('details') },

@@ -1,13 +1,10 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
-import { ComparisonResults } from '../../features/play/compare/Comparison.tsx'
 import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
-import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
 import { MainChart, PlayResults } from '../../features/play/stage/PlayResults.tsx'
 import { TimelineButtons } from '../../features/play/stage/TimelineButtons.tsx'
 import { useResultsTabs } from '../../features/play/stage/use-results-tabs.ts'
 import { showResultsTab, usePanels } from '../../state/page/panels.ts'
-import { useIsComparing } from '../../state/run/compare.ts'
 import { useComparison } from '../../state/session/other-run.ts'
 import { getTuning, selectWalkthrough, useSession } from '../../state/session/session.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -26,6 +23,10 @@ const BreakingPoints = lazyComponent(
   'The breaking points',
   () => import('../../features/play/breaking-points/BreakingPoints.tsx'),
 )
+const ComparisonResults = lazyComponent(
+  'The comparison',
+  () => import('../../features/play/compare/ComparisonResults.tsx'),
+)
 const EventLog = lazyComponent('The log', () => import('../../features/play/inspect/EventLog.tsx'))
 
 interface ResultsColumnProps {
@@ -41,9 +42,7 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const isExpanded = usePanels((state) => state.isExpanded)
   const showsTradeOff = useComparison((state) => state.showsTradeOff)
-  const comparing = useIsComparing()
-  // Without tabs, the buttons lie over the line of the metrics, which a comparison does not have.
-  const hasButtons = isInStage ? tab === 'charts' && !comparing : tab === 'charts' || isExpanded
+  const hasButtons = tab === 'charts' || (isExpanded && !isInStage)
   // A phone or a tablet has no room for the chart and the answer at once, so the answer comes first.
   const isShort = useLayout() !== 'laptop'
   const mainChart = (tab === 'why' || tab === 'details') && <MainChart lab={lab} />
@@ -54,12 +53,9 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
         {!isInStage && <Tabs label="Results" panel="results" tabs={tabs} selected={tab} onSelect={showResultsTab} />}
         {hasButtons && <TimelineButtons />}
       </header>
-      {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
       {!isShort && mainChart}
       <ScrollPane key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
-        {tab === 'charts' && comparing && isInStage && <ComparisonResults lab={lab} />}
-        {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
-        {tab === 'charts' && !comparing && (
+        {tab === 'charts' && (
           <PlayResults lab={lab} isInStage={isInStage}>
             {isSystem(lab) && <ServiceTable />}
             {tuning?.setting && (showsTradeOff || isExpanded) && <TradeOff lab={lab} setting={tuning.setting} />}

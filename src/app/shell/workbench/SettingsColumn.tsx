@@ -2,12 +2,10 @@ import { X } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { useTaskControls } from '../../features/course/practice/store.ts'
-import { EditedRunSelector } from '../../features/play/compare/Comparison.tsx'
 import { Settings } from '../../features/play/parameters/Settings.tsx'
 import { ScenarioSummary } from '../../features/play/summary/ScenarioSummary.tsx'
 import { useSettingFocus } from '../../state/lesson/setting-focus.ts'
 import { closeSideTool, type SideTool, usePanels } from '../../state/page/panels.ts'
-import { useIsComparing } from '../../state/run/compare.ts'
 import { withInterpreter } from '../../state/session/loaded-labs.ts'
 import { useIsInWalkthrough } from '../../state/session/session.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -44,7 +42,6 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   const tool = usePanels((state) => state.tool)
   const item = usePanels((state) => state.course)
   const taskControls = useTaskControls((state) => state.featured)
-  const comparing = useIsComparing()
   const isInWalkthrough = useIsInWalkthrough()
   useSettingFocus()
   useMoreBelow(useLayout() === 'phone' && !tool && !isInWalkthrough)
@@ -57,7 +54,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   return (
     <section id="learning-column" className="column" aria-label="Controls">
       <h2 className="unseen">Controls</h2>
-      <ScrollPane className="column-body" data-compared={comparing || undefined} data-tool={tool}>
+      <ScrollPane className="column-body" data-tool={tool}>
         <div id="learning" className="learning-panel" data-tool={tool}>
           {tool ? (
             <Tool key={tool} lab={lab} tool={tool} />
@@ -69,10 +66,6 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
             <ScenarioSummary lab={lab} />
           )}
         </div>
-        <EditedRunSelector
-          label="Editing"
-          note={tool === 'goals' ? 'Goals check run A.' : 'Faults, services and calls apply to both runs.'}
-        />
         {isSystem(lab) ? <Builder lab={lab} /> : <Settings lab={lab} featured={taskControls} />}
       </ScrollPane>
     </section>

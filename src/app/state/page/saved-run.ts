@@ -37,7 +37,6 @@ const time = v.optional(v.number())
 const text = v.optional(v.string())
 const tuning = { setting: text, base: v.optional(values) }
 const wayBack = { ownRun: text, furthest: time }
-const editing = v.optional(v.picklist(['first', 'second']))
 const replacedSettings = v.optional(
   v.object({ params: values, acts: v.array(v.object({ at: v.number(), set: values })) }),
 )
@@ -45,7 +44,13 @@ const comparisonSchema = v.union([
   v.object({ kind: v.picklist(['none', 'without', 'restored']), part: text, from: time }),
   v.object({ kind: v.literal('action'), episode: v.string(), onlyEnd: v.optional(v.literal(true)) }),
   v.object({ kind: v.literal('resized'), episode: v.string(), argument: text, value: v.number() }),
-  v.object({ kind: v.literal('settings'), overrides: values, editing, ...tuning, ...wayBack }),
+  v.object({
+    kind: v.literal('settings'),
+    overrides: values,
+    isRemedy: v.optional(v.boolean()),
+    ...tuning,
+    ...wayBack,
+  }),
   // Releases up to 0.12.0 stored a comparison of settings that had a trade-off in this form.
   v.object({
     kind: v.literal('tuning'),

@@ -1,7 +1,6 @@
 // Opens, changes and ends the comparison. `comparison-run.ts` runs it.
 import type { Millis } from '../../../base/units.ts'
-import { type ParamValue, type ParamValues, withImpliedChanges } from '../../../contract/param.ts'
-import { PLAY } from '../../../contract/play.ts'
+import type { ParamValues } from '../../../contract/param.ts'
 import { serializeActs } from '../../../scenario/act-text.ts'
 import { isTunable, withSettings } from '../../../scenario/scenario.ts'
 import { differingFrom, pick } from '../../../scenario/setting-changes.ts'
@@ -9,7 +8,7 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { ComparisonBeat, RunPair } from '../../../worker/protocol.ts'
 import { parseSavedRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
-import { type Comparison, type EditedRun, NO_COMPARISON, type SettingsComparison } from '../session/comparison.ts'
+import { type Comparison, NO_COMPARISON } from '../session/comparison.ts'
 import { isEmbedded } from '../session/embedded.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
 import { useOtherRun } from '../session/other-run.ts'
@@ -34,29 +33,8 @@ export function selectShownComparison(session: Session): Comparison {
   return isEmbedded ? NO_COMPARISON : session.comparison
 }
 
-/** Whether Play shows two runs. */
-export const useIsPaired = (): boolean =>
-  useSession((session) => session.lab?.play !== undefined && selectShownComparison(session).kind !== 'none')
-
-/** Selects the builder's comparison, whose run B the user can edit. */
-export function selectCompared(session: Session): SettingsComparison | undefined {
-  const comparison = selectShownComparison(session)
-  return comparison.kind === 'settings' && !session.lab?.play ? comparison : undefined
-}
-
-const NO_OVERRIDES: ParamValues = {}
-
-export const selectOverrides = (session: Session): ParamValues => selectCompared(session)?.overrides ?? NO_OVERRIDES
-
-/** Whether the builder shows runs A and B. */
-export const useIsComparing = (): boolean => useSession((session) => selectCompared(session) !== undefined)
-
-/** The run that the builder's forms edit, during a comparison. */
-export const useEditedRun = (): EditedRun | undefined => useSession((session) => selectCompared(session)?.editing)
-
-/** Run B's overrides, while the settings edit that run. */
-export const useEditedOverrides = (): ParamValues | undefined =>
-  useSession((session) => (selectCompared(session)?.editing === 'second' ? selectOverrides(session) : undefined))
+/** Whether the view shows two runs. */
+export const useIsPaired = (): boolean => useSession((session) => selectShownComparison(session).kind !== 'none')
 
 /** Replaces one of Tune's incidents, if it is shown, by the user's own run with the present settings. */
 function returnToOwnRun(): void {
@@ -71,8 +49,8 @@ function returnToOwnRun(): void {
 }
 
 /** Replaces the comparison as the undo step `change`. */
-function changeComparison(comparison: Comparison, change: string, separate = true): void {
-  pushUndoStep(change, { separate })
+function changeComparison(comparison: Comparison, change: string): void {
+  pushUndoStep(change, { separate: true })
   returnToOwnRun()
   useSession.setState({ comparison })
 }
@@ -108,12 +86,11 @@ export function compare(other: Comparison, time?: Millis): void {
 export const compareWithout = (episode: string, time?: Millis): void => compare({ kind: 'action', episode }, time)
 
 /** Starts a comparison with these setting overrides, replacing any current one. */
-export const compareWith = (overrides: ParamValues, editing: EditedRun = 'second'): void =>
-  compare({ kind: 'settings', overrides, editing })
+export const compareWith = (overrides: ParamValues): void => compare({ kind: 'settings', overrides })
 
-/** Opens two runs side by side, paused at `time`, with the first selected for editing. */
+/** Opens two runs side by side, paused at `time`. */
 export function openComparison({ scenario, versus }: RunPair, time: Millis): void {
-  const comparison = { kind: 'settings', overrides: versus, editing: 'first' } as const
+  const comparison = { kind: 'settings', overrides: versus } as const
   openScenario(scenario, false, { position: { time, event: LAST_EVENT }, comparison })
 }
 
@@ -131,32 +108,3 @@ export function stopComparing(): void {
 
 /** Clears the goals and the comparison without an undo step, for a page that opens runs of its own. */
 export const resetStudy = (): void => useSession.setState({ study: {}, comparison: NO_COMPARISON })
-
-export function selectEditedRun(editing: EditedRun): void {
-  const compared = selectCompared(useSession.getState())
-  if (compared) useSession.setState({ comparison: { ...compared, editing } })
-}
-
-/** Overrides a setting of the second run from time 0. Setting the first run's value removes the override. */
-export function setRunBParam(name: string, value: ParamValue): void {
-  const { frame, lab, comparison } = useSession.getState()
-  if (!lab || comparison.kind !== 'settings') return
-  const { overrides } = comparison
-  const change = withImpliedChanges(lab.params, name, value, { ...frame?.params, ...overrides })
-  const differs = ([key]: [string, ParamValue]): boolean => !(key in change) || change[key] !== frame?.params[key]
-  const versus = Object.fromEntries(Object.entries({ ...overrides, ...change }).filter(differs))
-  changeComparison({ ...comparison, overrides: versus }, `${lab.params[name]?.label ?? 'settings'} of run B`, false)
-}
-
-/** Ends the comparison and continues with the second run at its current position. */
-export function promoteRunB(): void {
-  const { frame } = useOtherRun.getState()
-  if (!frame) return
-  const { playing, preset, system } = useSession.getState()
-  openScenario(frame.scenario, playing, {
-    position: frame.position,
-    preset: preset === PLAY ? preset : undefined,
-    system,
-    comparison: NO_COMPARISON,
-  })
-}

@@ -1,21 +1,22 @@
 // Runs the comparison that the session shows, and keeps `useComparison` up to date. Whatever draws two runs imports this.
+
 import { rememberLast } from '../../../base/remember.ts'
 import type { LabComparison } from '../../../contract/comparison.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { findWithout } from '../../../contract/without.ts'
 import { loadComparison } from '../../../labs/comparison-catalog.ts'
 import { judgeComparison } from '../../../scenario/comparison.ts'
 import type { PairSample, SampledPeriod } from '../../../scenario/comparison-period.ts'
 import { type ResolvedRun, resolveOtherRun } from '../../../scenario/other-run.ts'
 import type { OtherRun, Scenario } from '../../../scenario/scenario.ts'
-import { withVersus } from '../../../scenario/variation.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { createRetryActions } from '../page/history.ts'
 import { nameOwnRun } from '../page/received.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
 import { useComparison, useOtherRun } from '../session/other-run.ts'
-import { type Session, selectOwner, showNotice, useSession } from '../session/session.ts'
-import { compare, opening, selectEnding, selectOverrides, selectShownComparison } from './compare.ts'
+import { getTuning, type Session, selectOwner, showNotice, useSession } from '../session/session.ts'
+import { compare, opening, selectEnding, selectShownComparison } from './compare.ts'
 import { chartGain } from './comparison-chart.ts'
 import { moveToDifference } from './comparison-moves.ts'
 import { PeriodSampler } from './comparison-sampler.ts'
@@ -41,7 +42,7 @@ function fail(failure: string): void {
   showNotice('The other run failed, so the comparison ended.', [failure], again)
 }
 
-/** Play's comparison in one lab. Its other run follows the session's value, so a new choice needs no new worker. */
+/** The comparison in one lab. Its other run follows the session's value, so a new choice needs no new worker. */
 class PairedRun {
   readonly #closing = new AbortController()
   readonly #resolve = rememberLast(resolveOtherRun)
@@ -83,7 +84,7 @@ class PairedRun {
     const session = useSession.getState()
     const other = selectOther(session)
     const run = getComparedRun(session)
-    if (!other || !run || !session.lab?.play) return undefined
+    if (!other || !run || !session.lab) return undefined
     const { scenario } = run
     // The other run changes only with an act, and moving the cursor back changes nothing.
     const played = selectEnding(session)?.playedTo ?? run.furthest
@@ -109,7 +110,8 @@ class PairedRun {
   /** The other run's store changes with every frame of either run. */
   #update(): void {
     const compared = this.#closing.signal.aborted ? undefined : this.#resolveRun()
-    if (!compared) return
+    // A lab that has declared no figures yet gets both runs, but no verdict.
+    if (!compared || !findWithout(compared.resolved.lab)) return
     const { resolved, run } = compared
     const session = useSession.getState()
     const ending = selectEnding(session)
@@ -133,7 +135,8 @@ class PairedRun {
     const { downside, result: last } = useComparison.getState()
     // A paused verdict depends on the two runs alone, so that the recipient of a link reads the same one.
     const previous = session.playing && sampled.period.end === 'open' ? last?.verdict : undefined
-    const judged = judgeComparison({ scenario, resolved, declared, isRemedy: told?.subject === 'other' }, sampled, {
+    const isRemedy = told ? told.subject === 'other' : getTuning(session)?.isRemedy
+    const judged = judgeComparison({ scenario, resolved, declared, isRemedy }, sampled, {
       previous,
     })
     const result = told ? { ...judged, verdict: told } : judged
@@ -141,14 +144,6 @@ class PairedRun {
     useComparison.setState({ resolved, result, chart, isPending: false, failure: undefined, share: undefined })
   }
 }
-
-/** The builder's run B. */
-const startRunB = (): (() => void) =>
-  claimOtherRun({
-    name: 'The second run of the comparison',
-    vary: (scenario) => withVersus(useSession.getState().lab!, scenario, selectOverrides(useSession.getState())),
-    ended: (failure) => failure !== undefined && fail(failure),
-  })
 
 let running: { readonly key: string; readonly close: () => void } | undefined
 
@@ -163,8 +158,8 @@ function followSession(session: Session): void {
   // A walkthrough only hides the user's comparison.
   if (session.comparison.kind === 'none') Object.assign(opening, { request: undefined, origin: undefined })
   if (!key || !lab || !other) return
-  const paired = lab.play && new PairedRun(lab, other)
-  running = { key, close: paired ? () => paired.close() : startRunB() }
+  const paired = new PairedRun(lab, other)
+  running = { key, close: () => paired.close() }
 }
 
 followSession(useSession.getState())

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { parseCondition, parseGoal } from '../../../contract/condition.ts'
-import { completeParams, labOf, runsDesign, SPEC, specOf } from '../../../contract/derive.ts'
+import { completeParams, labOf, runsDesign, specOf } from '../../../contract/derive.ts'
 import { DESIGN, designOf } from '../../../contract/design/design-slot.ts'
 import { CODE } from '../../../contract/display/layout.ts'
 import { exampleOf } from '../../../contract/example.ts'
@@ -30,6 +30,7 @@ import {
   withSettings,
 } from '../../../scenario/scenario.ts'
 import { withSpec } from '../../../scenario/spec-positions.ts'
+import { retuneSystem } from '../../../scenario/system-versus.ts'
 import { retune } from '../../../scenario/tune/tuning.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
@@ -163,16 +164,10 @@ const withSupportedGoals = (lab: AnyLab, study: Session['study']): Session['stud
     ? { ...study, goals: study.goals.filter((goal) => parseGoal(lab, goal)) }
     : study
 
-/**
- * Returns the comparison for another run of the same lab. One that refers to the previous run's actions ends. In an edited
- * system, run B keeps the settings that still exist, unless it has its own text.
- */
+/** Returns the comparison for another run of the same lab. One that refers to the previous run's actions or system ends. */
 function carryComparison(lab: AnyLab, { comparison, lab: before }: Session): Comparison {
-  if (lab.id !== before?.id || 'episode' in comparison) return NO_COMPARISON
-  if (comparison.kind !== 'settings') return comparison
-  if (!isSystem(lab) || lab === before) return { ...comparison, base: undefined, ownRun: undefined }
-  const kept = Object.entries(comparison.overrides).filter(([name]) => Object.hasOwn(lab.params, name))
-  return SPEC in comparison.overrides ? NO_COMPARISON : { ...comparison, overrides: Object.fromEntries(kept) }
+  if (lab.id !== before?.id || 'episode' in comparison || (isSystem(lab) && lab !== before)) return NO_COMPARISON
+  return comparison.kind === 'settings' ? { ...comparison, base: undefined, ownRun: undefined } : comparison
 }
 
 /** Opens the run, goals and comparison of a link or file. */
@@ -344,7 +339,7 @@ function tune(values: ParamValues): boolean {
   const isHeld = ([key, value]: [string, ParamValue]): boolean =>
     scenario.params[key] === value && scenario.acts.every(({ set }) => set?.[key] === undefined)
   if (Object.entries(values).every(isHeld)) return true
-  const { after, tuning } = retune(lab, scenario, comparison, values)
+  const { after, tuning } = (isSystem(lab) ? retuneSystem : retune)(lab, scenario, comparison, values)
   pushUndoStep(getParam(lab, name).label, { isReplaced: serializeActs(after.acts) !== serializeActs(scenario.acts) })
   showVariation(after, { ...comparison, ...tuning }, undefined, furthest)
   return true

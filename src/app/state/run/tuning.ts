@@ -1,15 +1,22 @@
-// Compares the settings of a run in Play.
+// Compares the settings of a run with its earlier ones.
+
 import { rememberLast } from '../../../base/remember.ts'
 import type { Millis } from '../../../base/units.ts'
+import { labOf } from '../../../contract/derive.ts'
 import { DESIGN } from '../../../contract/design/design-slot.ts'
 import { getParam } from '../../../contract/param.ts'
-import { isTunable, type Scenario, withSettings } from '../../../scenario/scenario.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
+import { isSameAct, isTunable, type Scenario } from '../../../scenario/scenario.ts'
 import { differingFrom, pick } from '../../../scenario/setting-changes.ts'
+import { planSystemComparison, supportsAct, toOtherSystem, toOverrides } from '../../../scenario/system-versus.ts'
 import { planTuning } from '../../../scenario/tune/plan.ts'
-import type { Tuning } from '../../../scenario/tune/tuning.ts'
+import type { TunedRun, Tuning } from '../../../scenario/tune/tuning.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { listTimedFaults, withVersus } from '../../../scenario/variation.ts'
 import { encodeRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
+import type { Snapshot } from '../session/session.ts'
 import { getTuning, type Session, useSession } from '../session/session.ts'
 import { compare, compareWith, showDifference } from './compare.ts'
 import { play } from './playback.ts'
@@ -33,17 +40,26 @@ function findRestartingChange({ frame, lab, past }: Session): Tuning | undefined
 
 /** Whether a setting of the mechanism has changed during the run. It is called for every frame. */
 export function canTune({ lab, frame }: Session): boolean {
-  if (!lab || !frame) return false
+  if (!lab?.play || !frame) return false
   const { scenario, position } = getPendingOpenCommand() ?? frame
   const latest = scenario.acts.findLast(({ at }) => at <= (position?.time ?? 0))
   return latest !== undefined && lastPlan(lab, scenario, latest.at) !== undefined
+}
+
+/** Returns the builder's comparison. The undo history also has the systems that were open before this one. */
+function planInBuilder({ lab, past }: Session, run: Snapshot): TunedRun | undefined {
+  if (!isSystem(lab)) return undefined
+  const own = past.slice(past.findLastIndex(({ system }) => system !== run.system) + 1)
+  const { after, overrides } = planSystemComparison(lab, run, own)
+  return { after, tuning: { overrides } }
 }
 
 /** Gives the run its present settings from the start, beside a run with the earlier ones. Without any, both runs are alike. */
 export function compareSettings(): void {
   const { lab, playing } = useSession.getState()
   const run = takeSnapshot()
-  const tuned = lab?.play && run && planTuning(lab, run.scenario, run.position.time)
+  const tuned =
+    run && (lab?.play ? planTuning(lab, run.scenario, run.position.time) : planInBuilder(useSession.getState(), run))
   if (!tuned) {
     const earlier = findRestartingChange(useSession.getState())
     if (earlier) compare({ kind: 'settings', ...earlier })
@@ -62,24 +78,36 @@ export function compareSettings(): void {
  */
 export function canSwap(session: Session): boolean {
   const overrides = getTuning(session)?.overrides
-  const acts = (getPendingOpenCommand() ?? session.frame)?.scenario.acts ?? []
-  return overrides !== undefined && acts.every(({ set = {} }) => Object.keys(set).every((name) => !(name in overrides)))
+  const { lab } = session
+  const { scenario } = getPendingOpenCommand() ?? session.frame ?? {}
+  if (!lab || !scenario || !overrides) return false
+  const other = labOf(lab, { ...scenario.params, ...overrides })
+  const faults = listTimedFaults(lab, scenario, overrides)
+  const isShared = (act: PlannedAct): boolean =>
+    faults.some((fault) => isSameAct(act, fault)) || Object.keys(act.set ?? {}).every((name) => !(name in overrides))
+  return scenario.acts.every((act) => isShared(act) && (!isSystem(other) || supportsAct(other, act)))
 }
 
 /** Exchanges the two runs, if they can be. */
 export function swapRuns(): void {
   const session = useSession.getState()
   const tuning = getTuning(session)
-  if (!tuning || !canSwap(session)) return
+  const { lab } = session
+  if (!lab || !tuning || !canSwap(session)) return
   varyRun('swapping the runs', ({ furthest, position, scenario }) => {
-    const overrides = pick({ [DESIGN]: '', ...scenario.params }, (name) => name in tuning.overrides)
-    const swapped = withSettings(scenario, tuning.overrides)
-    const params = pick(swapped.params, (name) => name !== DESIGN || swapped.params[name] !== '')
+    const varied = withVersus(lab, scenario, tuning.overrides)
+    const params = isSystem(lab)
+      ? toOtherSystem(lab, scenario, tuning.overrides)
+      : pick(varied.params, (name) => name !== DESIGN || varied.params[name] !== '')
+    const swapped = { ...varied, params }
+    const overrides = isSystem(lab)
+      ? toOverrides(swapped, scenario.params)
+      : pick({ [DESIGN]: '', ...scenario.params }, (name) => name in tuning.overrides)
     return {
-      scenario: { ...swapped, params },
+      scenario: swapped,
       position: { ...position, event: LAST_EVENT },
       furthest,
-      comparison: { ...tuning, overrides, base: undefined },
+      comparison: { ...tuning, overrides, base: undefined, isRemedy: undefined },
     }
   })
 }

@@ -2,15 +2,13 @@ import type { Millis } from '../../../base/units.ts'
 import type { OtherRun, Study } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tune/tuning.ts'
 
-export type EditedRun = 'first' | 'second'
-
 /** The run that is shown beside the user's, if any. */
 export type Comparison = { readonly kind: 'none' } | Exclude<OtherRun, { kind: 'settings' }> | SettingsComparison
 
 export interface SettingsComparison extends Tuning {
   readonly kind: 'settings'
-  /** The run that the builder's forms edit. In Play, the settings always edit the user's run. */
-  readonly editing?: EditedRun | undefined
+  /** Set if the other run has a suggested fix, so that the verdict describes that run. */
+  readonly isRemedy?: boolean | undefined
   /** The user's run as a link or file, while one of Tune's incidents stands in its place. */
   readonly ownRun?: string | undefined
   /** How far that run had been played. */
@@ -21,7 +19,7 @@ export const NO_COMPARISON: Comparison = { kind: 'none' }
 
 /** Reads the comparison of a link or file. */
 export function readComparison({ otherRun, tuning, versus, without }: Study): Comparison {
-  if (versus) return { kind: 'settings', overrides: versus, ...(tuning ? { setting: tuning } : { editing: 'second' }) }
+  if (versus) return { kind: 'settings', overrides: versus, ...(tuning && { setting: tuning }) }
   return otherRun ?? (without ? { kind: 'without' } : NO_COMPARISON)
 }
 

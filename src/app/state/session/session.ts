@@ -253,8 +253,8 @@ export const updateStudy = (change: Session['study']): void =>
   useSession.setState(({ study }) => ({ study: { ...study, ...change } }))
 
 /** Returns Play's comparison of settings, during which a change of the mechanism applies from the start. */
-export const getTuning = ({ comparison, lab }: Session): SettingsComparison | undefined =>
-  comparison.kind === 'settings' && lab?.play ? comparison : undefined
+export const getTuning = ({ comparison }: Session): SettingsComparison | undefined =>
+  comparison.kind === 'settings' ? comparison : undefined
 
 let lastNoticeId = 0
 

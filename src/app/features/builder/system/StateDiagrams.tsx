@@ -59,12 +59,12 @@ function close(): void {
 export function StateDiagram({ lab, natural }: { readonly lab: AnyLab; readonly natural: boolean }) {
   const { shown } = useDiagrams(lab)
   const [heights, setHeights] = useState<DiagramHeights>()
-  const isRunB = useContext(DisplayedRunContext) !== useSession
+  const isOtherRun = useContext(DisplayedRunContext) !== useSession
   const root = useRef<HTMLDivElement>(null)
   const tab = useOpenDiagram((state) => state.tab)
   useEffect(() => {
-    if (natural && !isRunB && tab !== undefined) root.current?.scrollIntoView()
-  }, [isRunB, natural, tab])
+    if (natural && !isOtherRun && tab !== undefined) root.current?.scrollIntoView()
+  }, [isOtherRun, natural, tab])
   if (!shown) return null
   return (
     <div ref={root} className="system-mechanisms">
@@ -75,7 +75,7 @@ export function StateDiagram({ lab, natural }: { readonly lab: AnyLab; readonly 
         <IconButton label="Close state diagram" icon={X} onClick={close} />
       </header>
       <div className="view-pane" data-kind="diagram" style={{ minHeight: heights && toRem(heights.min) }}>
-        <LiveDiagram lab={lab} name={shown.key} compact natural={natural} idle={isRunB} onHeights={setHeights} />
+        <LiveDiagram lab={lab} name={shown.key} compact natural={natural} idle={isOtherRun} onHeights={setHeights} />
       </div>
     </div>
   )

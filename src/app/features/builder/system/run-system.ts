@@ -1,18 +1,19 @@
 import type { Millis } from '../../../../base/units.ts'
 import { parseCondition, parseGoal } from '../../../../contract/condition.ts'
-import { labOf, specOfLab } from '../../../../contract/derive.ts'
+import { specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { PlannedAct } from '../../../../contract/preset.ts'
 import { isSystem, requireSystem } from '../../../../contract/system/lab.ts'
 import { findMatchingPreset, isSameAct, specScenario } from '../../../../scenario/scenario.ts'
 import { changeSpec } from '../../../../scenario/spec-change.ts'
+import { toEarlierSystem, toOtherSystem } from '../../../../scenario/system-versus.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { type Positions, setPositions } from '../../../../system/format/positions.ts'
-import { compareWith, selectCompared, selectOverrides } from '../../../state/run/compare.ts'
 import { openSession, pushUndoStep, replacePositions } from '../../../state/run/run.ts'
-import { showNotice, useSession } from '../../../state/session/session.ts'
+import { NO_COMPARISON } from '../../../state/session/comparison.ts'
+import { getTuning, showNotice, useSession } from '../../../state/session/session.ts'
 import { readRunAt, reportReplay } from './edit-report.ts'
-import { type CurrentRun, getCurrentRun, toSystemText, withChanges } from './system-text.ts'
+import { type CurrentRun, getCurrentRun, toSystemText } from './system-text.ts'
 
 /** An edited system is replayed up to this long after its last action, which bounds the wait. */
 const MAX_REPLAY_AFTER_ACT: Millis = 300_000
@@ -55,6 +56,10 @@ export function runSystem(text: string, change: string, rename: KeyMap = (key) =
     Goals: (study.goals ?? []).filter((goal) => !parseGoal(lab, goal)),
     Breakpoints: breakpoints.filter((condition) => !parseCondition(lab, condition)),
   }).flatMap(([kind, keys]) => (keys.length > 0 ? [`${kind}: ${keys.join(', ')}.`] : []))
+  const compared = getTuning(useSession.getState())
+  const other = compared && toOtherSystem(before, run.scenario, compared.overrides)
+  const overrides = other && toEarlierSystem(lab, scenario, other, compared.overrides)
+  if (compared && !overrides) lost.push('The comparison, because the other system lacks a part that has a fault.')
   const previous = readRunAt(time)
   pushUndoStep(change, { separate: true })
   const preset = findMatchingPreset(lab, scenario)
@@ -67,6 +72,7 @@ export function runSystem(text: string, change: string, rename: KeyMap = (key) =
     play: playing,
     system,
     speed,
+    comparison: overrides ? { ...compared, overrides } : NO_COMPARISON,
   })
   void reportReplay(previous, replay)
   if (lost.length > 0) showNotice('Removed what the edited system no longer supports.', lost)
@@ -93,27 +99,6 @@ export function savePositions(change: string, positions: Positions, separate = t
   pushUndoStep(change, { separate })
   replacePositions(text)
   return undefined
-}
-
-/** Applies an edit to run B of a comparison only. */
-function editRunB(edit: (text: string) => string): string | undefined {
-  const { lab: first, frame } = useSession.getState()
-  const overrides = selectOverrides(useSession.getState())
-  if (!isSystem(first) || !frame) return NOT_STARTED
-  const text = edit(withChanges(labOf(first, overrides), { ...frame.params, ...overrides }))
-  const { lab, diagnostics } = first.derive(text)
-  if (!lab) return diagnostics[0]?.message
-  const missing = frame.scenario.acts.find((act) => act.do !== undefined && !Object.hasOwn(lab.acts, act.do))
-  if (missing) return `Both runs get the action ${missing.do}, which needs this mechanism.`
-  const differences = Object.entries(specScenario(lab).params).filter(([key, value]) => frame.params[key] !== value)
-  compareWith(Object.fromEntries(differences))
-  return undefined
-}
-
-/** Adds, removes or changes a mechanism in the run that the controls edit. */
-export function editMechanism(change: string, edit: (text: string) => string): void {
-  const editing = selectCompared(useSession.getState())?.editing
-  report(editing === 'second' ? editRunB(edit) : tryEdit(change, edit))
 }
 
 /** Applies an edit, and reports an invalid result as a notice. */

@@ -24,8 +24,7 @@ interface PairProps {
   readonly pair: RunPair
 }
 
-const nameRuns = ({ play }: AnyLab): readonly [string, string] =>
-  play ? ['Your run', 'Other run'] : ['Run A', 'Run B']
+const RUN_NAMES = ['Your run', 'Other run'] as const
 
 /** Shows where two runs first diverge, and their metrics over several seeds. */
 export default function ComparisonResults({ lab }: { readonly lab: AnyLab }) {
@@ -53,7 +52,7 @@ export default function ComparisonResults({ lab }: { readonly lab: AnyLab }) {
 }
 
 function FirstDifference({ lab, pair }: PairProps) {
-  const [first, second] = nameRuns(lab)
+  const [first, second] = RUN_NAMES
   const job = useBackgroundJob()
   const { trial } = useStudy(lab)
   // The search horizon doubles as the run advances, so that playback does not restart the search on every frame.
@@ -170,8 +169,8 @@ function Outcomes({ lab, pair: { scenario, versus } }: PairProps) {
         </thead>
         <tbody>
           {summarizeCells(sweep, results).map(({ passed, played }, cell) => (
-            <tr key={'AB'.charAt(cell)}>
-              <th scope="row">{lab.play ? nameRuns(lab)[cell] : 'AB'.charAt(cell)}</th>
+            <tr key={RUN_NAMES[cell]}>
+              <th scope="row">{RUN_NAMES[cell]}</th>
               {metrics.map(({ label, probe }, i) => (
                 <CellOutcome
                   key={label}

@@ -27,7 +27,8 @@ function listAlternatives(lab: AnyLab, session: Session, removables: readonly Re
     ...listRemovable(removables, params).map(({ gain }) => ({ kind: 'without', part: gain }) as const),
     ...actions.slice(-MAX_ACTIONS).map(({ key }) => ({ kind: 'action', episode: key }) as const),
   ]
-  const items = others.map((other) => ({
+  // A system is compared only with another system.
+  const items = (lab.play ? others : []).map((other) => ({
     label: resolveOtherRun(lab, scenario, other, position.time, removables).title,
     onSelect: () => compare(other),
   }))

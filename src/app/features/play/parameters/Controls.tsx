@@ -9,7 +9,6 @@ import {
   type ParamValues,
   withDependentBounds,
 } from '../../../../contract/param.ts'
-import { setRunBParam, useEditedRun } from '../../../state/run/compare.ts'
 import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
 import { useDrag } from '../../../state/session/dragged.ts'
@@ -105,14 +104,10 @@ interface ControlProps {
 
 function Control({ name, param, values, baseline }: ControlProps) {
   const original = baseline[name] ?? param.default
-  const editsRunB = useEditedRun() === 'second'
-  const ahead = useDrag(({ dragged }) => (dragged?.name === name && !editsRunB ? dragged.value : undefined))
+  const ahead = useDrag(({ dragged }) => (dragged?.name === name ? dragged.value : undefined))
   const value = ahead ?? values[name] ?? param.default
-  const change = (next: ParamValue): void => (editsRunB ? setRunBParam : dragParam)(name, next)
-  const changeAll = (next: ParamValues): void => {
-    if (editsRunB) for (const entry of Object.entries(next)) setRunBParam(...entry)
-    else void setParams(next)
-  }
+  const change = (next: ParamValue): void => dragParam(name, next)
+  const changeAll = (next: ParamValues): void => void setParams(next)
   switch (param.kind) {
     case 'number':
       return (

@@ -2,7 +2,6 @@ import { rememberLast } from '../../../../base/remember.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../../contract/param.ts'
 import { PLAY } from '../../../../contract/play.ts'
-import { useEditedOverrides } from '../../../state/run/compare.ts'
 import { useTaskOpening } from '../../../state/session/design-opening.ts'
 import { useShownParams } from '../../../state/session/displayed-run.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
@@ -11,22 +10,21 @@ import { useSession } from '../../../state/session/session.ts'
 
 interface EditedSettings {
   readonly values: ParamValues
-  /** What a control resets to: the values of the lesson step, task or preset, or run A's while run B is edited. */
+  /** What a control resets to: the values of the lesson step, task or preset. */
   readonly baseline: ParamValues
 }
 
 /** Every group of controls asks for these. */
 const presetParamsOf = rememberLast(getPresetParams)
 
-/** Returns the current settings of the run that the controls edit. */
+/** Returns the current settings of the user's run. */
 export function useSettings(lab: AnyLab): EditedSettings {
   const preset = useSession((state) => state.preset)
   const stepParams = useLesson((state) => state.active?.initial)
   const taskParams = useTaskOpening(({ params }) => (preset === PLAY ? params : undefined))
   const baseline = stepParams ?? taskParams ?? presetParamsOf(lab, preset)
   const values = useShownParams() ?? baseline
-  const overrides = useEditedOverrides()
-  return overrides ? { values: { ...values, ...overrides }, baseline: values } : { values, baseline }
+  return { values, baseline }
 }
 
 /** Whether a parameter has an effect under these settings, and therefore a control. */

@@ -9,7 +9,6 @@ import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../..
 import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { createPictureControls } from '../../../state/page/picture-controls.ts'
-import { setRunBParam } from '../../../state/run/compare.ts'
 import { dragHandle } from '../../../state/run/drag.ts'
 import { explainTransitionAt, followNode } from '../../../state/run/inspection.ts'
 import { seek } from '../../../state/run/playback.ts'
@@ -83,7 +82,6 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const pausedView = useTwin((state) => (paired && !playing ? state.frame?.view : undefined))
   const other = paired && playing ? useTwin.getState().frame?.view : pausedView
   const readOnly = useContext(ReadOnlyContext)
-  const onSet = run === useOtherRun && !lab.play ? setRunBParam : dragHandle
   const params = useDisplayedParams()
   const handle = useDrag(({ dragged }) => (first && dragged?.isInPicture ? dragged : undefined))
   const values = useMemo(
@@ -95,11 +93,11 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const live = useMemo(
     () =>
       values && {
-        ...createPictureControls(lab, { values, initial, onSet, onAct }),
+        ...createPictureControls(lab, { values, initial, onSet: dragHandle, onAct }),
         hasSliders: !readOnly,
         rewind: seek,
       },
-    [lab, values, initial, onSet, readOnly],
+    [lab, values, initial, readOnly],
   )
   const isInWalkthrough = useIsInWalkthrough()
   const edits = useViewEdits((all) => getViewEdits(lab.id, view, all))
@@ -125,7 +123,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
           onFollow={followNode}
           edits={edits}
           onEdit={(next) => setViewEdits(lab.id, view, next)}
-          onSet={onSet}
+          onSet={dragHandle}
           onAct={onAct}
           onWhy={first && maps && !readOnly ? explain : undefined}
           diagram={embedsDiagram(lab, view) && <LiveDiagram lab={lab} name={view} idle={!first} />}

@@ -6,8 +6,10 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { ShowsTotalsContext } from '../../../../view/Total.tsx'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
+import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useComparison } from '../../../state/session/other-run.ts'
 import { getTuning, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
+import { workbenchOf } from '../../../state/session/workbench.ts'
 import { toRem, useScaledSize } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ComparisonSentence } from '../compare/ComparisonSentence.tsx'
@@ -46,8 +48,9 @@ export interface PairedViewsProps {
 export default function PairedViews({ lab, tab, natural, figure, caption }: PairedViewsProps) {
   // A walkthrough has its own sentence, which is about the two pictures.
   const isInWalkthrough = useIsInWalkthrough()
+  const { hasGraph } = workbenchOf(lab)
   const diagram = useSession(({ frame }) =>
-    tab.kind === 'overview' && !(isInWalkthrough && (figure ?? 'picture') === 'picture')
+    tab.kind === 'overview' && !hasGraph && !(isInWalkthrough && (figure ?? 'picture') === 'picture')
       ? findTabDiagram(lab, tab, frame?.params, frame?.highlight)
       : undefined,
   )
@@ -58,7 +61,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
   const [, stageHeight] = useScaledSize(root)
   const [width, height] = useScaledSize(figures)
   useScrollCue(figures)
-  const hasPictures = tab.kind === 'overview' || tab.kind === 'custom'
+  const hasPictures = tab.kind === 'overview' || (tab.kind === 'custom' && !hasGraph)
   const usual = tab.kind === 'custom' ? VIEW_HEIGHT : (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT)
   const least = TITLE_HEIGHT + (natural || tab.kind === 'custom' ? usual : COMPACT_HEIGHT)
   const space = {
@@ -163,8 +166,16 @@ function Picture({ lab, tab, usual, menu }: PictureProps) {
   const compact = tab.kind === 'overview' && height < usual + TITLE_HEIGHT
   const isOwn = useIsOwnRun()
   const title = useComparison(({ resolved }) => (isOwn ? resolved?.ownTitle : resolved?.title))
+  const heading = menu || (title ?? (isOwn ? 'Your run' : 'Other run'))
+  const shownLab = useDisplayedRun((run) => run.lab) ?? lab
+  if (workbenchOf(lab).hasGraph)
+    return (
+      <RunPicture ref={root} className="without-picture" heading={heading}>
+        <TabView lab={shownLab} tab={tab} compact />
+      </RunPicture>
+    )
   return (
-    <RunPicture ref={root} className="without-picture" heading={menu || (title ?? (isOwn ? 'Your run' : 'Other run'))}>
+    <RunPicture ref={root} className="without-picture" heading={heading}>
       <div className="overview-system" data-compact={compact}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
         <div className="view-pane scaled" tabIndex={0} inert={!isOwn}>

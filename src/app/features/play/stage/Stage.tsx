@@ -4,7 +4,7 @@ import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { useIsCapturing } from '../../../state/page/dialogs.ts'
 import { type PhoneFigure, selectFigure, useLeadsWithPicture, usePanels } from '../../../state/page/panels.ts'
-import { useIsComparing, useIsPaired } from '../../../state/run/compare.ts'
+import { useIsPaired } from '../../../state/run/compare.ts'
 import { openTab } from '../../../state/run/examples.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useIsInWalkthrough, useSession, useSessionItems } from '../../../state/session/session.ts'
@@ -20,7 +20,7 @@ import { SharedCaption } from '../summary/Headline.tsx'
 import { WalkthroughBar, WalkthroughButton } from '../walkthrough/WalkthroughButton.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FigureTabs } from './FigureTabs.tsx'
-import { ComparedViews, PairedViews, usePreloadedComparison } from './lazy-views.tsx'
+import { PairedViews, usePreloadedComparison } from './lazy-views.tsx'
 import { MoreViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
 import { TabView } from './Views.tsx'
 
@@ -44,7 +44,6 @@ export function Stage({ lab, layout, results, children }: StageProps) {
     Object.keys(lab.layout.inactive ?? {}).filter((key) => isTabInactive(lab, key, frame?.params)),
   )
   const isGuided = useSession(({ preset }) => preset !== undefined && !isFreePlay(lab, preset))
-  const comparing = useIsComparing()
   const isPaired = useIsPaired()
   const isInWalkthrough = useIsInWalkthrough()
   const { chosen, figure, natural, pinnedShare, showAll } = useArrangement(lab, tab, layout, !!results)
@@ -71,8 +70,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       data-pinned={pinned}
       data-figure={figure}
       data-view={tab.kind}
-      data-compared={comparing || undefined}
-      data-guided={(isGuided && !hasGraph && !comparing) || undefined}
+      data-guided={(isGuided && !hasGraph) || undefined}
       data-fitted={!natural}
       tabIndex={-1}
       aria-label="Simulation"
@@ -82,21 +80,19 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       {!isInWalkthrough && children}
       {figure === 'results' && results}
       <ScrollPane id="view" className="stage-body" role="tabpanel" aria-label={tab.label}>
-        {comparing && <ComparedViews {...view} />}
-        {!comparing && showAll && (
+        {showAll && (
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
         )}
         {isPaired && <PairedViews {...view} caption={caption} />}
-        {!showAll && !comparing && !isPaired && <TabView {...view} offersExample />}
+        {!showAll && !isPaired && <TabView {...view} offersExample />}
       </ScrollPane>
-      {isInWalkthrough ? <WalkthroughBar /> : !comparing && !isPaired && footer}
+      {isInWalkthrough ? <WalkthroughBar /> : !isPaired && footer}
     </section>
   )
 }
 
 /** Decides what the stage shows, and whether it has a fixed height. `figure` is `chosen`, if the stage shows only one. */
 function useArrangement(lab: AnyLab, tab: ViewTab, layout: Layout, hasFigures: boolean) {
-  const comparing = useIsComparing()
   const isPaired = useIsPaired()
   const isInWalkthrough = useIsInWalkthrough()
   const isCapturing = useIsCapturing()
@@ -105,7 +101,7 @@ function useArrangement(lab: AnyLab, tab: ViewTab, layout: Layout, hasFigures: b
   const chosen = usePanels((panels) => selectFigure(panels, opening))
   const figure = hasFigures && !isCapturing ? chosen : undefined
   // Below a laptop's size, a view that cannot be fitted takes the height that it needs, and the page scrolls.
-  const fits = (comparing ? layout === 'phone' : !showAll) && canFit(lab, tab) && !(isCapturing && layout === 'phone')
+  const fits = !showAll && canFit(lab, tab) && !(isCapturing && layout === 'phone')
   const natural = layout !== 'laptop' && figure !== 'results' && !fits
   const pinnedShare = figure && !natural && !isInWalkthrough ? MAX_PINNED_SHARE : 0
   return { chosen, figure, natural, pinnedShare, showAll }

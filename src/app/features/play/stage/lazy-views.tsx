@@ -4,8 +4,6 @@ import { lazyComponent } from '../../../ui/lazy.tsx'
 import { whenIdle } from '../../../ui/when-idle.ts'
 import type { PairedViewsProps } from './PairedViews.tsx'
 
-export const ComparedViews = lazyComponent('The comparison', () => import('./ComparedViews.tsx'))
-
 export const ComparisonTable = lazyComponent('The figures', () => import('../compare/ComparisonTable.tsx'))
 
 const LoadedPairedViews = lazyComponent('The comparison', () => import('./PairedViews.tsx'))

@@ -1,7 +1,6 @@
 import { useContext, useMemo } from 'react'
 import type { ComparedRun, StateHistory } from '../../../charts/chart-props.ts'
 import { getMainStateMachine } from '../../../charts/tones.ts'
-import { useIsComparing } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { selectOtherName, useComparison, useOtherRun } from '../../../state/session/other-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
@@ -9,15 +8,14 @@ import { useSession } from '../../../state/session/session.ts'
 
 /** Returns the other run of a comparison, if there is one. */
 export function useComparedRun(): ComparedRun | undefined {
-  const on = useIsComparing()
   const name = useComparison(selectOtherName)
   const useOther = useContext(DisplayedRunContext) === useSession ? useOtherRun : useSession
   const params = useOther((state) => state.frame?.params)
   const samples = useOther((state) => state.detail?.samples)
   const tracks = useOther((state) => state.detail?.tracks)
   return useMemo(
-    () => ((on || name) && params ? { params, samples, tracks, name, hasTable: name !== undefined } : undefined),
-    [on, name, params, samples, tracks],
+    () => (name && params ? { params, samples, tracks, name, hasTable: true } : undefined),
+    [name, params, samples, tracks],
   )
 }
 

@@ -9,14 +9,12 @@ import { LIMITATIONS_WARNING, renderExport } from '../../../../scenario/config/e
 import { useImportedNames } from '../../../state/page/imported-names.ts'
 import { finishStep } from '../../../state/page/journey.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
-import { useEditedRun, useIsComparing } from '../../../state/run/compare.ts'
 import { pause } from '../../../state/run/playback.ts'
 import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { copyText, downloadText } from '../../../ui/clipboard.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { lazyComponent } from '../../../ui/lazy.tsx'
-import { EditedRunSelector } from '../../play/compare/Comparison.tsx'
 import { useSettings } from '../../play/parameters/use-settings.ts'
 import { currentRunUrl } from '../share/share-url.ts'
 import { FormatList } from './FormatList.tsx'
@@ -89,7 +87,6 @@ function ConfigurationExport({ lab, all, target: wanted }: ConfigurationExportPr
           ? 'The current settings for a real system. Review the file and its comments before you deploy it.'
           : 'The whole system with its current settings. Open it here again, or run it with setpoint-sim.'}
       </p>
-      <EditedRunSelector label="Settings of" />
       <fieldset className="chips export-targets">
         <legend className="unseen">System</legend>
         {isSystem(lab) && chip(undefined, 'System as YAML')}
@@ -123,17 +120,12 @@ function ConfigurationExport({ lab, all, target: wanted }: ConfigurationExportPr
 function ExportedFile({ lab, target }: { readonly lab: AnyLab; readonly target: Exporter<Params> }) {
   const { values } = useSettings(lab)
   const name = useImportedNames((names) => names[lab.id])
-  const side = useEditedRun() === 'second' ? 'B' : 'A'
-  const run = useIsComparing() ? side : undefined
-  const { text, evidence, limitations } = renderExport(lab, target, values, { name, run })
+  const { text, evidence, limitations } = renderExport(lab, target, values, { name })
   return (
     <>
       <div role="status">
         {limitations.length > 0 && <Limitations sentences={limitations} />}
-        <p>
-          {run && <strong>Settings of run {run}. </strong>}
-          {evidence}
-        </p>
+        <p>{evidence}</p>
       </div>
       <FileText
         lab={lab}

@@ -3,7 +3,6 @@ import { Copy, Download } from 'lucide-react'
 import { useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
-import { useIsComparing } from '../../../state/run/compare.ts'
 import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
 import { copyWhenReady, downloadBlob } from '../../../ui/clipboard.ts'
 import { type ExportFormat, listExportedDiagrams, listExportFormats } from './formats.ts'
@@ -18,7 +17,6 @@ interface FormatListProps {
 export function FormatList({ lab, frame, address }: FormatListProps) {
   const [status, setStatus] = useState('')
   const [chosen, choose] = useState(lab.main)
-  const comparing = useIsComparing()
   // A frame has only the series of the scopes on screen, but the CSV has a column for every one.
   useWatchedScope(...lab.charts.map(({ scope }) => scope))
   const candidates = listExportedDiagrams(lab, frame)
@@ -27,7 +25,7 @@ export function FormatList({ lab, frame, address }: FormatListProps) {
     void work.then(setStatus, ({ message }: Error) => setStatus(`Export failed: ${message}.`))
   return (
     <section className="formats">
-      <h3>Images and data{comparing && ', from run A'}</h3>
+      <h3>Images and data</h3>
       {candidates.length > 1 && (
         <select
           className="menu"

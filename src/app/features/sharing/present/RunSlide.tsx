@@ -7,13 +7,12 @@ import type { SlideFigure } from '../../../../contract/lesson-step.ts'
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
 import type { Slide } from '../../../state/lecture/slide.ts'
 import { toggleCover, useLecture } from '../../../state/lecture/store.ts'
-import { useIsComparing, useIsPaired } from '../../../state/run/compare.ts'
+import { useIsPaired } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useShownParams } from '../../../state/session/displayed-run.ts'
 import { useComparison } from '../../../state/session/other-run.ts'
 import { getTuning, useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
-import { Differences } from '../../play/compare/Comparison.tsx'
 import { ActButtons } from '../../play/parameters/ActButtons.tsx'
 import { Controls, LoadAndFaultSliders } from '../../play/parameters/Controls.tsx'
 import { FaultButton, useFaultOffer } from '../../play/playback/FaultButton.tsx'
@@ -40,7 +39,6 @@ export function RunSlide(props: RunSlideProps) {
 
 function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
   const tab = useSelectedTab(lab)
-  const isComparing = useIsComparing()
   const isPaired = useIsPaired()
   const isTuning = useSession((session) => getTuning(session)?.setting !== undefined)
   const sentence = useSession((state) => state.sentence)
@@ -49,26 +47,14 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
   useEffect(() => closeSettings, [])
   useViewData(lab, tab)
   useFaultOffer(lab)
-  const own = isComparing || isPaired ? 'pair' : 'picture'
+  const own = isPaired ? 'pair' : 'picture'
   const hasDiagram = tab.kind === 'overview' && diagram !== undefined
   const figures: readonly SlideFigure[] = hasDiagram ? [own, 'diagram', 'chart'] : [own, 'chart']
   const draw = (figure: SlideFigure): React.ReactNode => {
     if (figure === 'picture') return <Picture lab={lab} tab={tab} />
     if (figure === 'diagram') return <Diagram lab={lab} name={diagram} />
     if (figure === 'chart') return <FittedCharts lab={lab} rows={isPaired ? 'gain' : 'story'} />
-    if (!isComparing) return <PictureOfBoth lab={lab} tab={tab} />
-    return (
-      <PictureOfBoth
-        lab={lab}
-        tab={tab}
-        title="Run A"
-        otherTitle={
-          <>
-            Run B: <Differences lab={lab} />
-          </>
-        }
-      />
-    )
+    return <PictureOfBoth lab={lab} tab={tab} />
   }
   return (
     <>

@@ -1,13 +1,15 @@
 // @vitest-environment happy-dom
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { tryEdit } from '../../../../../src/app/features/builder/system/run-system.ts'
+import { swapRuns } from '../../../../../src/app/state/run/tuning.ts'
 import '../../../../../src/app/features/builder/system/saved/autosave.ts'
 import { loadSystems, useOpenSystem } from '../../../../../src/app/features/builder/system/store.ts'
 import { addActs, changeAction, removeAction } from '../../../../../src/app/features/play/plan/actions.ts'
 import { type BandPart, startEpisodeDrag } from '../../../../../src/app/features/play/plan/episode-drag.ts'
 import { encodeRun, parseSavedRun } from '../../../../../src/app/state/page/history.ts'
-import { compareWith, promoteRunB } from '../../../../../src/app/state/run/compare.ts'
+import { compareWith } from '../../../../../src/app/state/run/compare.ts'
 import '../../../../../src/app/state/run/comparison-run.ts'
 import { seek } from '../../../../../src/app/state/run/playback.ts'
 import { closeUndoStep, openSession, redo, restartRun, setParam, undo } from '../../../../../src/app/state/run/run.ts'
@@ -185,10 +187,10 @@ test('a slider that is moved before a fault of its setting leaves that fault who
   expect(scenario().acts[1]).toEqual({ at: 10_000, set: { 'web.replicas': 1, 'web.workers': 1 } })
 })
 
-test('the text of run B follows the edit, so that keeping B loses no setting', async () => {
+test('the text of the other run follows the edit, so that Swap loses no setting', async () => {
   await open(list(SHRINK))
   const spec = `title: B\n${SERVICES}${list(SHRINK)}`
-  await perform(() => compareWith({ spec }), drag('web.replicas 1', 'whole', 13_000), promoteRunB)
+  await perform(() => compareWith({ spec }), drag('web.replicas 1', 'whole', 13_000), swapRuns)
   expect(useOpenSystem.getState().text).toBe(spec.replace('10s', '13s'))
 })
 

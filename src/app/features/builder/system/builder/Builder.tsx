@@ -1,10 +1,11 @@
 import { requireSystem } from '../../../../../contract/system/lab.ts'
 import { useLayout } from '../../../../ui/layout.ts'
+import { CompareSettingsSwitch } from '../../../play/parameters/ComparisonSwitches.tsx'
 import '../system.css'
 import { Plus } from 'lucide-react'
 import { Fragment, useMemo, useState } from 'react'
 import { formatCount, formatDuration } from '../../../../../base/units.ts'
-import { labOf, specOfLab } from '../../../../../contract/derive.ts'
+import { specOfLab } from '../../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import { formatKey, parseKey } from '../../../../../system/format/address.ts'
 import { externalFlag } from '../../../../../system/format/external.ts'
@@ -13,7 +14,7 @@ import { parseSystem } from '../../../../../system/format/parse.ts'
 import type { SystemSpec } from '../../../../../system/format/types.ts'
 import { openDialog } from '../../../../state/page/dialogs.ts'
 import { selectScope, useSelectedScope } from '../../../../state/page/scope.ts'
-import { useEditedOverrides, useIsComparing } from '../../../../state/run/compare.ts'
+import { useIsPaired } from '../../../../state/run/compare.ts'
 import { SwitchControl } from '../../../../ui/controls/SwitchControl.tsx'
 import { ActButtons } from '../../../play/parameters/ActButtons.tsx'
 import { Controls } from '../../../play/parameters/Controls.tsx'
@@ -25,7 +26,7 @@ import { CLIENTS } from '../graph/editing/graph-edit.ts'
 import { planRemoval } from '../graph/editing/remove.ts'
 import { StateDiagramButtons } from '../StateDiagrams.tsx'
 import { SaveStatus } from '../saved/SaveStatus.tsx'
-import { useSystemText, withChanges } from '../system-text.ts'
+import { useSystemText } from '../system-text.ts'
 import { markExternal, planOperation } from './edits.ts'
 import { Field, FormDialog } from './FormDialog.tsx'
 import { PartSettings } from './PartSettings.tsx'
@@ -48,13 +49,11 @@ interface SystemProps {
 }
 
 /** The left column of the system builder: the selection's faults and settings, and in a comparison the palette. */
-export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
-  const overrides = useEditedOverrides()
-  const comparing = useIsComparing()
-  const lab = labOf(first, overrides ?? {})
+export default function Builder({ lab }: { readonly lab: AnyLab }) {
+  const isPaired = useIsPaired()
   // A derived lab exists only for a valid text.
   const spec = useMemo(() => parseSystem(specOfLab(lab)).spec!, [lab])
-  const text = useSystemText(first)
+  const text = useSystemText(lab)
   const scope = useSelectedScope()
   const parts = useMemo(
     () => [...listServices(spec), ...listOperations(spec), ...listCalls(spec), ...listQueues(spec)],
@@ -62,16 +61,15 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   )
   const part = parts.find(({ key }) => key === scope)
   const address = part && parseKey(part.key, queueNames(spec)).address
-  const warnings = (
-    <Warnings text={overrides ? withChanges(lab, overrides) : text} parts={[...parts, ...listSources(spec)]} />
-  )
+  const warnings = <Warnings text={text} parts={[...parts, ...listSources(spec)]} />
   return (
     <section className="settings system-builder" aria-label="Builder" tabIndex={-1}>
-      <SaveStatus lab={first} />
-      {comparing && <EditBar spec={parseSystem(specOfLab(first)).spec!} />}
+      <SaveStatus lab={lab} />
+      <CompareSettingsSwitch />
+      {isPaired && <EditBar spec={spec} />}
       <Selection spec={spec} scope={scope} part={part} />
-      <SuggestedFixes lab={first} />
-      {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
+      <SuggestedFixes lab={lab} />
+      {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={lab} scope={scope} />}
       {scope === undefined && warnings}
       <StateDiagramButtons lab={lab} />
       {scope === undefined && <MechanismsInUse spec={spec} />}
@@ -81,7 +79,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       {address?.kind === 'service' && <Ownership spec={spec} service={address.service} />}
       {scope === 'traffic' && <Sources lab={lab} spec={spec} />}
       {scope === 'traffic' && <AddTraffic spec={spec} />}
-      {scope !== undefined && <Exports lab={first} scope={scope} />}
+      {scope !== undefined && <Exports lab={lab} scope={scope} />}
       {scope !== undefined && (
         <div className="setting-notes">
           <div>{warnings}</div>

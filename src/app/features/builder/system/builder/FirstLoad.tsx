@@ -1,15 +1,13 @@
 import '../../../play/parameters/main-controls.css'
 import { useMemo } from 'react'
-import { labOf, specOfLab } from '../../../../../contract/derive.ts'
+import { specOfLab } from '../../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import { parseSystem } from '../../../../../system/format/parse.ts'
-import { useEditedOverrides } from '../../../../state/run/compare.ts'
 import { Controls } from '../../../play/parameters/Controls.tsx'
 import { listLoadKeys } from './parts.ts'
 
 /** The slider of the first source of load, which a phone shows directly below the graph. */
-export function FirstLoad({ lab: first }: { readonly lab: AnyLab }) {
-  const lab = labOf(first, useEditedOverrides() ?? {})
+export function FirstLoad({ lab }: { readonly lab: AnyLab }) {
   const keys = useMemo(() => listLoadKeys(parseSystem(specOfLab(lab)).spec!), [lab])
   return (
     <section className="settings play-settings first-load" aria-label="Load">

@@ -8,7 +8,7 @@ import type { ServiceSpec, SystemSpec } from '../../../../../system/format/types
 import { pathOf, toYamlValue } from '../../../../../system/format/write.ts'
 import type { PlannedEdit } from '../graph/editing/graph-edit.ts'
 import { findOperationNameProblem } from '../graph/editing/rename.ts'
-import { editMechanism } from '../run-system.ts'
+import { editSystem } from '../run-system.ts'
 import { totalRate } from './parts.ts'
 
 /** Starting values for the fields that have no default, by their key and that of their mechanism. */
@@ -62,28 +62,28 @@ export function addMechanism(spec: SystemSpec, key: string, base: Section): void
     )
     .map(([name]) => [name, startingValue(spec, key, section, name)] as const)
   const values = { ...(isConsumer && { metric: 'backlog' }), ...Object.fromEntries(settings) }
-  editMechanism(`adding ${section.label}`, (text) => setValue(text, pathOf(key), values))
+  editSystem(`adding ${section.label}`, (text) => setValue(text, pathOf(key), values))
 }
 
 export function addSetting(spec: SystemSpec, prefix: string, section: Section, name: string): void {
   const value = startingValue(spec, prefix, section, name)
-  editMechanism(`adding ${section.fields[name]?.label}`, (text) =>
+  editSystem(`adding ${section.fields[name]?.label}`, (text) =>
     setValue(text, pathOf(`${prefix}.${name}`, queueNames(spec)), value),
   )
 }
 
 export const removeByKey = (spec: SystemSpec, key: string, label: string): void =>
-  editMechanism(`removing ${label}`, (text) => removeValue(text, pathOf(key, queueNames(spec))))
+  editSystem(`removing ${label}`, (text) => removeValue(text, pathOf(key, queueNames(spec))))
 
 /** Removes a mechanism. One that is assumed without its key is set to `false`. */
 export const removeMechanism = (spec: SystemSpec, key: string, { label, whenFalse }: Section): void =>
   whenFalse
-    ? editMechanism(`removing ${label}`, (text) => setValue(text, pathOf(key), false))
+    ? editSystem(`removing ${label}`, (text) => setValue(text, pathOf(key), false))
     : removeByKey(spec, key, label)
 
 /** Sets a choice that decides which settings a mechanism has. They are reset if one of them no longer applies. */
 export function chooseVariant(prefix: string, name: string, option: string, label: string): void {
-  editMechanism(label, (text) => {
+  editSystem(label, (text) => {
     const edited = setValue(text, pathOf(`${prefix}.${name}`), option)
     const reset = (): string =>
       name === 'metric'
@@ -96,12 +96,12 @@ export function chooseVariant(prefix: string, name: string, option: string, labe
 /** Moves a cache to a server, or off its server if the name is empty. */
 export function chooseCacheServer(cache: string, name: string): void {
   const path = pathOf(`${cache}.server`)
-  editMechanism('the cache server', (text) => (name === '' ? removeValue(text, path) : setValue(text, path, name)))
+  editSystem('the cache server', (text) => (name === '' ? removeValue(text, path) : setValue(text, path, name)))
 }
 
 export function markExternal(service: string, isExternal: boolean): void {
   const path = pathOf(`${service}.external`)
-  editMechanism(`marking ${service} as ${isExternal ? 'external' : 'internal'}`, (text) =>
+  editSystem(`marking ${service} as ${isExternal ? 'external' : 'internal'}`, (text) =>
     isExternal ? setValue(text, path, true) : removeValue(text, path),
   )
 }

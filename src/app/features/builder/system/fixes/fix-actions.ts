@@ -1,10 +1,10 @@
 import { isSystem } from '../../../../../contract/system/lab.ts'
 import { specScenario } from '../../../../../scenario/scenario.ts'
 import { listUserSettingChanges } from '../../../../../scenario/sweep/trial.ts'
+import { toOverrides } from '../../../../../scenario/system-versus.ts'
 import type { Fix, FixReport } from '../../../../../system/analysis/fixes/report.ts'
 import { writeValues } from '../../../../../system/format/write.ts'
-import { compareWith, stopComparing } from '../../../../state/run/compare.ts'
-import { seek } from '../../../../state/run/playback.ts'
+import { compare, showDifference, stopComparing } from '../../../../state/run/compare.ts'
 import { showNotice, updateStudy, useSession } from '../../../../state/session/session.ts'
 import { reportEdit } from '../edit-report.ts'
 import { runSystem } from '../run-system.ts'
@@ -21,7 +21,7 @@ export function applyFix({ label, set }: Fix): void {
   else showNotice('The system was not changed.', [error])
 }
 
-/** Shows the run without and with a fix, at the end of the search's runs. */
+/** Shows the run beside one with a fix, where they differ most. */
 export function compareFix({ set }: Fix, { seeds, until }: FixReport): void {
   const session = useSession.getState()
   const run = getCurrentRun(session)
@@ -34,10 +34,9 @@ export function compareFix({ set }: Fix, { seeds, until }: FixReport): void {
   }
   // The comparison's table would otherwise apply the user's changes from the start.
   if (listUserSettingChanges(session.lab, run.scenario).length > 0) runSystem(text, 'comparing a fix')
-  const { params } = getCurrentRun(useSession.getState())!.scenario
-  const differences = Object.entries(specScenario(lab).params).filter(([key, value]) => params[key] !== value)
-  // The comparison's table then covers the same time as the suggestion's figures.
+  const { scenario } = getCurrentRun(useSession.getState()) ?? run
+  // The table of several seeds then covers the same time as the suggestion's figures.
   updateStudy({ trial: { seeds: seeds.length, until, fromStart: true } })
-  compareWith(Object.fromEntries(differences), 'first')
-  seek(until)
+  compare({ kind: 'settings', overrides: toOverrides(scenario, specScenario(lab).params), isRemedy: true }, until)
+  showDifference()
 }

@@ -3,7 +3,7 @@ import type { GraphData } from '../../../../../system/view-data.ts'
 import { useSize } from '../../../../../view/use-width.ts'
 import { ReadOnlyContext } from '../../../../diagram/LiveDiagram.tsx'
 import { toggleScope } from '../../../../state/page/scope.ts'
-import { useIsComparing } from '../../../../state/run/compare.ts'
+import { useIsPaired } from '../../../../state/run/compare.ts'
 import { useDisplayedRun } from '../../../../state/session/displayed-run.ts'
 import { YAML_VIEW } from '../../../../state/session/system.ts'
 import { useDrawnScope } from './drawn-scope.ts'
@@ -44,7 +44,7 @@ interface RunningGraphProps extends Pick<SystemGraphProps, 'natural'> {
 function RunningGraph({ data, text, natural, isBesideEditor }: RunningGraphProps) {
   const container = useRef<HTMLDivElement>(null)
   const [width, available] = useSize(container)
-  const isNarrow = useIsComparing() || isBesideEditor
+  const isNarrow = useIsPaired() || isBesideEditor
   const layout = useGraphLayout(data, text, useDirection(isNarrow))
   const height = natural ? clamp(naturalHeight(layout, width), NATURAL_HEIGHT.min, NATURAL_HEIGHT.max) : available
   const playing = useDisplayedRun((state) => state.playing)

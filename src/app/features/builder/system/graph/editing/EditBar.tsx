@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { ownerOf, parseKey } from '../../../../../../system/format/address.ts'
 import type { SystemSpec } from '../../../../../../system/format/types.ts'
 import { useSelectedScope } from '../../../../../state/page/scope.ts'
-import { useIsComparing } from '../../../../../state/run/compare.ts'
+import { useIsPaired } from '../../../../../state/run/compare.ts'
 import { listNodes } from '../../builder/parts.ts'
 import { useEditReport } from '../../store.ts'
 import { ConnectDialog, type Ends } from './ConnectDialog.tsx'
@@ -15,8 +15,8 @@ import { useEditableSpec } from './use-editable-spec.ts'
 /** The bar above a graph that can be edited. Two compared graphs leave it to the left column. */
 export function GraphEditBar() {
   const spec = useEditableSpec()
-  const comparing = useIsComparing()
-  return spec && !comparing ? <EditBar spec={spec} /> : null
+  const isPaired = useIsPaired()
+  return spec && !isPaired ? <EditBar spec={spec} /> : null
 }
 
 /** The palette, the Connect button and the result of the last edit. */
