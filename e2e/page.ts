@@ -20,10 +20,6 @@ export const screens = Object.entries({
 
 export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
 
-/** One side of the builder's comparison. */
-export const comparedRun = (page: Page, run: 'A' | 'B'): Locator =>
-  page.getByRole('region', { name: `Run ${run}`, exact: true })
-
 /** Opens a tab of the right column. */
 export function openTab(page: Page, name: string): Promise<void> {
   return page.locator('.column, .stage[data-figure]').getByRole('tab', { name }).click()

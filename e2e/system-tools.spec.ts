@@ -8,17 +8,7 @@ import { groupWeakPoints, planConfirmation, rankWeakPoints } from '../src/system
 import { createWeakPointSearch } from '../src/system/analysis/weak-points/search.ts'
 import { shop } from '../tests/system/shop.ts'
 import { test } from './fixtures.ts'
-import {
-  button,
-  clockOf,
-  collectErrors,
-  comparedRun,
-  expectAccessible,
-  openAt,
-  openTool,
-  screens,
-  suiteFor,
-} from './page.ts'
+import { button, clockOf, collectErrors, expectAccessible, openAt, openTool, screens, suiteFor } from './page.ts'
 
 const scenario = specScenario(shop)
 
@@ -84,9 +74,9 @@ test('Compare, Sweep and goals use the keys of the system', async ({ page }) => 
     trial: { seeds: 2, until: 10_000, fromStart: true },
     versus: { 'order-db.workers': 40 },
   })
-  await expect(comparedRun(page, 'B')).toContainText(/Workers/)
-  await expect(page.getByRole('region', { name: 'Outcomes' })).toContainText('2 seeds')
-  await comparedRun(page, 'B').getByRole('button', { name: 'Keep B' }).click()
+  await expect(button(page, /^Other run: With workers of .* at 40$/)).toBeVisible()
+  await button(page, 'Swap').click()
+  await button(page, 'End comparison').click()
   await expect(page).toHaveURL(/order-db\.workers=40/)
 
   await openTool(page, 'Sweep')

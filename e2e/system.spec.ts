@@ -6,7 +6,6 @@ import { runFor, runUntil } from './lockstep.ts'
 import {
   button,
   collectErrors,
-  comparedRun,
   expectAccessible,
   openAt,
   openLab,
@@ -148,33 +147,33 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   expect(errors).toEqual([])
 })
 
-test('a comparison can add a mechanism to run B only, and survives a reload', async ({ page }) => {
-  await openAt(page, '/system/shop', 3000)
-  await openTool(page, 'Compare settings')
-  await page.getByLabel('Selection', { exact: true }).selectOption('web')
-  await button(page, 'Add mechanism').click()
-  await page.getByRole('menuitem', { name: /^Rate limit/ }).click()
-  await setNumber(page, /^Rate limit/, '1')
-  const clients = (run: 'A' | 'B'): Locator => comparedRun(page, run).getByRole('button', { name: 'Clients' })
+test('Why names the cause and its limit, and the verdict gives the gain of a fix, also after a reload', async ({
+  page,
+}) => {
+  await openAt(page, '/system?acts=2000:database.slow', 10_000)
+  await button(page, 'Why?').click()
+  await expect(page.getByTestId('diagnosis')).toContainText('Cause: Service database is 10× slower')
+  await button(page, 'Workers: 8').click()
+  await setNumber(page, /^Workers/, '32')
+  await page.getByRole('switch', { name: 'Compare settings' }).click()
   for (const step of [() => undefined, () => page.reload()]) {
     await step()
-    await expect(comparedRun(page, 'B')).toContainText('with rate limit on web')
-    await expect(clients('B')).toHaveAttribute('data-tone', 'failed')
-    await expect(clients('A')).toHaveAttribute('data-tone', 'fine')
+    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(
+      /with workers of database at 32, \d+ requests? failed or w\w+ late instead of \d{3}/,
+    )
+    await expect(button(page, 'Other run: With workers of database at 8')).toBeVisible()
   }
 })
 
-test('a selection and its state diagram leave the graph as it is, and its fault keeps the clients’ row in view', async ({
-  page,
-}) => {
+test('a state diagram covers no node, and the selection’s fault keeps the clients’ row in view', async ({ page }) => {
   await page.setViewportSize(LAPTOP)
   await openAt(page, '/system/retry-amplification', 1000)
   await part(page, 'Service orders').waitFor()
-  const before = await graph(page).boundingBox()
   await part(page, 'Service orders').click()
   await button(page, 'Requests').click()
   await page.locator('.system-mechanisms .d-drawing').waitFor()
-  expect(await graph(page).boundingBox()).toEqual(before)
+  const shown = (await graph(page).boundingBox())!
+  expect(shown.y + shown.height).toBeLessThanOrEqual((await page.locator('.system-mechanisms').boundingBox())!.y + 1)
   await expect(button(page, 'Find weak points')).toBeInViewport()
 
   await button(page, 'Slow down').click()

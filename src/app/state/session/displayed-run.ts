@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow'
 import type { ParamValues } from '../../../contract/param.ts'
 import { type Session, useSession } from './session.ts'
 
-/** The store of the run that a subtree displays. A comparison overrides it for run B. */
+/** The store of the run that a subtree displays. A comparison overrides it for the other run. */
 export const DisplayedRunContext = createContext<typeof useSession>(useSession)
 
 /** Selects from the run that this subtree displays. */

@@ -13,7 +13,7 @@ import { pushUndoStep } from '../../../state/run/run.ts'
 import type { Comparison } from '../../../state/session/comparison.ts'
 import { type Snapshot, useSession } from '../../../state/session/session.ts'
 
-/** A run B with its own text gets the same acts, so its faults must follow too. */
+/** A compared run with its own text gets the same acts, so its faults must follow too. */
 function editComparison(lab: AnyLab, { comparison, scenario }: Snapshot, edited: readonly EditedAct[]): Comparison {
   if (comparison.kind !== 'settings' || !(SPEC in comparison.overrides)) return comparison
   const file = asSystem(labOf(lab, comparison.overrides))?.editFaults?.(scenario.acts, edited, isSameAct)
