@@ -32,7 +32,7 @@ export default function View({ compact = false, compared, data, params, playing,
   return (
     <ViewFrame className="gossip-picture">
       <div className="gossip-side scene-legend">
-        {crashed !== undefined && <p className="gossip-beliefs">Nodes that list n{crashed} as</p>}
+        {crashed !== undefined && <p className="gossip-beliefs">Who thinks n{crashed} is</p>}
         <NodeLegend frame={frame} asSquares={!isRing && layout.radius < MIN_SHAPED_RADIUS} />
         {frame.rumor > 0 ? (
           <Deliveries frame={frame} compared={compared as PropagationFrame | undefined} />
