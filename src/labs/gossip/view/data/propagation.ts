@@ -91,7 +91,7 @@ export function readPropagationFrame(world: GossipWorld, params: GossipParams, n
     cutShare: partitioned ? params.cutShare : 0,
     /** The number of earlier rumors that missed a node. */
     incompleteRumors: rumor === 0 ? 0 : world.incompleteRumors,
-    recent: listMessages(world, now, crashed !== undefined),
+    recent: listMessages(world, now, crashed),
     tree: Object.entries(rumor === 0 ? {} : world.informedBy).map(([to, from]) => [from, Number(to)] as const),
   }
 }
@@ -123,17 +123,21 @@ function rumorStatusOf({ inFlight, number, rumor, round }: GossipWorld, node: nu
 }
 
 /**
- * Returns a large cluster's current round, or a small one's latest messages: those of its rumor, or else its probes. A
- * large cluster's probes are not traced.
+ * Returns a large cluster's current round, or a small one's latest messages, which leave out probes once there is a rumor.
+ * After a crash they are those that carry news or go to the crashed node, which only a small cluster traces.
  */
-function listMessages(world: GossipWorld, now: Millis, isAboutCrash: boolean) {
+function listMessages(world: GossipWorld, now: Millis, crashed: number | undefined) {
   const { began, number, replicas, round } = world
   const { messages, nodes } = replicas
-  if (nodes.used > MAX_CIRCLE_NODES)
-    return isAboutCrash
-      ? []
-      : messagesBetween(messages, round.at, now, MAX_SHOWN).filter(({ sentAt }) => sentAt >= round.at)
-  return messagesBetween(messages, now - LINGER_TIME, now, MAX_RECENT).filter(({ kind, sentAt }) =>
-    isAboutCrash ? kind === MEMBERSHIP_MESSAGE : number === 0 || (kind !== MEMBERSHIP_MESSAGE && sentAt >= began),
+  if (nodes.used > MAX_CIRCLE_NODES) {
+    const current = crashed === undefined ? messagesBetween(messages, round.at, now, MAX_SHOWN) : []
+    return current.filter(({ sentAt }) => sentAt >= round.at)
+  }
+  return messagesBetween(messages, now - LINGER_TIME, now, MAX_RECENT).filter(
+    ({ detail: updates, kind, sentAt, to }) => {
+      if (number === 0) return true
+      if (crashed === undefined) return kind !== MEMBERSHIP_MESSAGE && sentAt >= began
+      return kind === MEMBERSHIP_MESSAGE && (updates > 0 || to === crashed)
+    },
   )
 }
