@@ -11,7 +11,7 @@ import type { ResolvedRun } from './other-run.ts'
 import { paramsAt } from './run.ts'
 import { presetScenario, type Scenario } from './scenario.ts'
 import { findStrategyChange } from './strategy.ts'
-import { findLongestTimer } from './tune/incidents.ts'
+import { findLongestTimer } from './timers.ts'
 
 // These times are playback at Play's opening speed.
 /** The runs are sampled this often, unless that would give more than `MAX_SAMPLES`. */

@@ -44,7 +44,7 @@ export interface ResolvedRun {
   readonly lab: AnyLab
   /** Set if the other run has the mechanism until this time. */
   readonly removedAt?: Millis
-  /** Set if the other run lacks one of the user's faults. */
+  /** Set if the other run lacks one of the user's faults or a rise in load, which have no upside. */
   readonly isFault?: boolean
 }
 
@@ -154,7 +154,9 @@ function leaveOut(lab: AnyLab, scenario: Scenario, key: string, onlyEnd = false)
   const name = nameAction(lab, scenario, episode)
   const isRepeated = episodes.some((each) => each !== episode && each.control === episode.control)
   const title = `Without ${name}${isRepeated ? ` at ${formatEventTime(episode.start)}` : ''}`
-  return { scenario: withoutEpisode(lab, scenario, key), name, title, isFault: episode.isFault }
+  const { group, isFault, values } = episode
+  const isMoreLoad = group === 'load' && !(Number(values?.extreme) < Number(values?.from))
+  return { scenario: withoutEpisode(lab, scenario, key), name, title, isFault: isFault || isMoreLoad }
 }
 
 function changeSettings(

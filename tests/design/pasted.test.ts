@@ -9,7 +9,7 @@ import { checkTask } from '../../src/course/check/task-check.ts'
 import { askAboutDesign } from '../../src/experiment/design-questions.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { loadCourseTasks } from '../../src/labs/task-catalog.ts'
-import { findLongestTimer } from '../../src/scenario/tune/incidents.ts'
+import { findLongestTimer } from '../../src/scenario/timers.ts'
 
 /** Builds a diagram from statements that are separated by semicolons or line breaks. */
 const draw = (statements: string): string =>

@@ -389,3 +389,13 @@ test('the price of a quorum above a majority is not blamed on majorities alone',
   const { verdict } = await compare('split-brain/play?votesNeeded=5&acts=2000:crash&at=9000', { kind: 'without' })
   expect(verdict.text).toContain('A quorum is set above a majority')
 })
+
+test.each([
+  ['arrivalRate=9', true],
+  ['arrivalRate=2', false],
+  ['openWait=9000', false],
+])('leaving out %s is judged as leaving out a fault: %s', (act, isFault) => {
+  const { lab, scenario } = read(`circuit-breaker/play?acts=1000:${act}`)
+  const other = { kind: 'action', episode: `${act.split('=')[0]} 1` } as const
+  expect(resolveOtherRun(lab, scenario, other, 9000).isFault).toBe(isFault)
+})

@@ -1,12 +1,12 @@
 import type { Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { getParam, type ParamValue, type ParamValues } from '../../contract/param.ts'
+import type { ParamValue, ParamValues } from '../../contract/param.ts'
 import { PLAY, playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { type Episode, listEpisodes } from '../episodes.ts'
 import { endOf, type Gesture, listPlayFaults } from '../play-faults.ts'
-import { isTunable, presetScenario, type Scenario, sortActs, type TrialConfig } from '../scenario.ts'
-import { differingFrom } from '../setting-changes.ts'
+import { presetScenario, type Scenario, sortActs, type TrialConfig } from '../scenario.ts'
+import { findLongestTimer } from '../timers.ts'
 import { MAX_RUN_DURATION } from '../valid-values.ts'
 import { findTrouble } from './plan.ts'
 
@@ -36,17 +36,6 @@ const MAX_HEALTHY_TIME: Millis = 15_000
 const LENGTHS: readonly number[] = [1, 0.8, 1.25]
 /** Bounds the cost of incidents for settings with long timers. */
 const MAX_STRETCH = 10
-
-/** Returns the longest of the mechanism's durations that `params` have changed from `usual`, or 0. */
-export function findLongestTimer(lab: AnyLab, params: ParamValues, usual: ParamValues): Millis {
-  const timers = Object.keys(differingFrom(params, usual)).filter((name) => {
-    // A design is a setting, but none of the lab's parameters.
-    if (!isTunable(lab, name)) return false
-    const param = getParam(lab, name)
-    return param.kind === 'number' && param.unit === 'ms' && param.shownWhen?.(params) !== false
-  })
-  return Math.max(0, ...timers.map((name) => Number(params[name])))
-}
 
 /** Returns an incident whose faults come later, by a different time in each run. */
 export function postpone(lab: AnyLab, incident: Incident): Incident {

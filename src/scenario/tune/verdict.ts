@@ -2,7 +2,8 @@ import type { Millis } from '../../base/units.ts'
 import { meanOf } from '../../contract/display/differences.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Scenario } from '../scenario.ts'
-import { findLongestTimer, type Incident, postpone } from './incidents.ts'
+import { findLongestTimer } from '../timers.ts'
+import { type Incident, postpone } from './incidents.ts'
 import {
   findLoss,
   hasSameFigure,

@@ -8,7 +8,7 @@ import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { Workers } from '../../../view/system/Workers.tsx'
-import { useShowsTotals } from '../../../view/Total.tsx'
+import { Total, useShowsTotals } from '../../../view/Total.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
 import { type ChainParams, params as declared } from '../params/index.ts'
 import type { ChainViewData, ServiceLoad } from './chain.ts'
@@ -133,6 +133,7 @@ function Bin({ chain, layout, place }: Props) {
   const [left, width] = layout.last
   const { bottom, isNarrow } = layout
   const bin = isNarrow ? 14 : 20
+  const showsTotals = useShowsTotals()
   return (
     <>
       <Route
@@ -147,7 +148,8 @@ function Bin({ chain, layout, place }: Props) {
         <Place box={[left, bottom + 4, width]} className="chain-bin" tone="failed">
           {!isNarrow && <Trash2 size={bin} />}{' '}
           <b>
-            {formatRoundedDuration(chain.wastedTime)} {!(isNarrow && chain.wastedTime >= MAX_LABELLED_TIME) && 'wasted'}
+            <Total>{formatRoundedDuration(chain.wastedTime)}</Total>{' '}
+            {!(showsTotals && isNarrow && chain.wastedTime >= MAX_LABELLED_TIME) && 'wasted'}
           </b>
         </Place>
       )}
