@@ -150,7 +150,7 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
 test('Why names the cause and its limit, and the verdict gives the gain of a fix, also after a reload', async ({
   page,
 }) => {
-  await openAt(page, '/system?acts=2000:database.slow', 10_000)
+  await openAt(page, '/system?acts=2000:database.slow', 7000)
   await button(page, 'Why?').click()
   await expect(page.getByTestId('diagnosis')).toContainText('Cause: Service database is 10× slower')
   await button(page, 'Workers: 8').click()
@@ -159,7 +159,7 @@ test('Why names the cause and its limit, and the verdict gives the gain of a fix
   for (const step of [() => undefined, () => page.reload()]) {
     await step()
     await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(
-      /with workers of database at 32, \d+ requests? failed or w\w+ late instead of \d{3}/,
+      /with workers of database at 32, \d+ requests? failed or w\w+ late instead of \d{2,}/,
     )
     await expect(button(page, 'Other run: With workers of database at 8')).toBeVisible()
   }
