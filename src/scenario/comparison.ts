@@ -14,7 +14,15 @@ import {
 } from '../contract/display/comparison-text.ts'
 import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { type Figure, figuresOf, isHarm, type RunOutcome, type Without, withoutOf } from '../contract/without.ts'
+import {
+  type Figure,
+  figuresOf,
+  findWithout,
+  isHarm,
+  type RunOutcome,
+  type Without,
+  withoutOf,
+} from '../contract/without.ts'
 import {
   findGreatestDifference,
   type Period,
@@ -304,3 +312,5 @@ export function findDifference(
     return (figure && findGreatestDifference(lab, played, key, figure)) ?? []
   })[0]
 }
+
+export const canJudge = (lab: AnyLab): boolean => findWithout(lab) !== undefined

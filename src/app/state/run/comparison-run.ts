@@ -3,9 +3,8 @@
 import { rememberLast } from '../../../base/remember.ts'
 import type { LabComparison } from '../../../contract/comparison.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { findWithout } from '../../../contract/without.ts'
 import { loadComparison } from '../../../labs/comparison-catalog.ts'
-import { judgeComparison } from '../../../scenario/comparison.ts'
+import { canJudge, judgeComparison } from '../../../scenario/comparison.ts'
 import type { PairSample, SampledPeriod } from '../../../scenario/comparison-period.ts'
 import { type ResolvedRun, resolveOtherRun } from '../../../scenario/other-run.ts'
 import type { OtherRun, Scenario } from '../../../scenario/scenario.ts'
@@ -111,7 +110,7 @@ class PairedRun {
   #update(): void {
     const compared = this.#closing.signal.aborted ? undefined : this.#resolveRun()
     // A lab that has declared no figures yet gets both runs, but no verdict.
-    if (!compared || !findWithout(compared.resolved.lab)) return
+    if (!compared || !canJudge(compared.resolved.lab)) return
     const { resolved, run } = compared
     const session = useSession.getState()
     const ending = selectEnding(session)

@@ -105,7 +105,7 @@ test('Swap exchanges the two systems, twice returns them, and Undo does too', as
   expect(read()).toEqual(before)
 })
 
-test('a fault of a part that only the user’s system has stays out of the other run, which then cannot be swapped in', async () => {
+test('a fault of an added part stays out of the other run, which then cannot be swapped in', async () => {
   await perform(compareSettings, addMail, () => triggerAction('mail.slow'))
   expect([resolve().scenario.acts, canSwap(state())]).toEqual([[], false])
 })
