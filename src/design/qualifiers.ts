@@ -52,8 +52,8 @@ const RESTATED_DENIALS: readonly (readonly [words: RegExp, term: RegExp])[] = [
   [/critical/, /degraded/],
 ]
 
-/** Whatever follows one of these narrows the condition before it: “on Tuesdays”, “(premium tier)”. */
-const NARROWING = /,|\b(?:if|when|while|during|until|before|on|for|from|per|with|in|at|of|by|same)\b/
+/** Whatever follows one of these narrows the condition before it: “on Tuesdays”, “from the same host”. */
+const NARROWING = /\b(?:if|when|while|during|until|before|on|for|from|per|with|in|at|of|by|same)\b/
 /** A word before one of these says which of them count: “write failures”, “high GPU load”. */
 const COUNTED = /^(?:fail(?:ure|ed)|error|succe|timeout|exception|request|call|probe|check|item|message|token|load)/
 
@@ -78,8 +78,11 @@ const findIdleDenial = ({ readsAlike, rules, text }: ReadCondition): string | un
 function findUnknownLimit({ names, rules, slot, text }: ReadCondition): string | undefined {
   const unknown = listUncovered(text, rules, slot, names)
   const words: readonly string[] = text.match(/[\p{L}\d]+|,/gu) ?? []
+  // Each of several clauses is a condition of its own, as in “holder is gone and 9 s have passed”.
+  const hasClauses = /, *\S/.test(text)
   const limits = (word: string, index: number): boolean =>
-    unknown.includes(word) && (NARROWING.test(words.slice(0, index).join(' ')) || COUNTED.test(words[index + 1] ?? ''))
+    unknown.includes(word) &&
+    (hasClauses || NARROWING.test(words.slice(0, index).join(' ')) || COUNTED.test(words[index + 1] ?? ''))
   const start = words.findIndex(limits)
   if (start < 0) return undefined
   const end = words.findIndex((word, index) => index > start && !unknown.includes(word))

@@ -106,6 +106,31 @@ describe('a design that never does its job', () => {
     expect((await review(id, first!.otherDesign)).reading!.isIneffective).toBe(false)
   })
 
+  test.each([
+    [
+      'a step before a question',
+      'A --> S[Apply exemptions] --> Q{Tokens left?}; Q -->|Yes| Forward; Q -->|No| Pass',
+      'S',
+    ],
+    [
+      'a question with a rejection behind both answers',
+      'A --> Q{Frei?}; Q -->|Yes| Drop; Q -->|No| R[Return 429]',
+      'Q',
+    ],
+    ['a step that was read', 'A --> Q{Frei?}; Q -->|Yes| F[Forward it]; Q -->|No| R[Return 429]', 'F'],
+  ])('is offered no repair at %s', async (_, statements, name) => {
+    const { rows } = (await review('rate-limiting', draw(statements))).reading!
+    expect(rows.find(({ part }) => part.from === name)!.doubt).toBeUndefined()
+  })
+
+  test('takes the arrow into its held state for the grant, and names an arrow without words by its ends', async () => {
+    const text = draw('[*] --> Idle; Idle --> Acquiring: weiter; Acquiring --> Held; Held --> Idle: unlock')
+    const { rows } = (await review('distributed-lock', text)).reading!
+    expect(rows.flatMap(({ doubt }) => (doubt?.isRepair ? doubt.question : []))).toEqual([
+      expect.stringContaining('“Acquiring → Held”'),
+    ])
+  })
+
   test('is also asked about by the API, which offers to leave the arrow out', async () => {
     const { warnings } = await play('distributed-lock', draw(LEASE))
     expect(warnings[0]).toMatch(

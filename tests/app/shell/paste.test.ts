@@ -64,6 +64,11 @@ describe('a pasted diagram', () => {
     expect([ranked[0]!.lab.id, hasClearWinner(ranked)]).toEqual([id, true])
   })
 
+  test('scores nothing for a wait, which every lab can read', () => {
+    const ranked = rankLabs(labs, states('[*] --> A; A --> B: wait 5 seconds; B --> A: wait 9 seconds'))
+    expect(ranked.map(({ score }) => score)).toEqual(ranked.map(() => 0))
+  })
+
   test('has no winner if no lab recognises it', () => {
     expect(hasClearWinner(rankLabs(labs, states('[*] --> Draft; Draft --> Published: approved')))).toBe(false)
   })
