@@ -1,6 +1,6 @@
 // What the buttons of the hint and of the guide do.
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { showResultsTab } from '../../../state/page/panels.ts'
+import { showResultsTab, usePanels } from '../../../state/page/panels.ts'
 import { startOver } from '../../../state/routing/choose-preset.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
 import { compare } from '../../../state/run/compare.ts'
@@ -38,6 +38,13 @@ function showIncident(): void {
   void showWalkthrough(period && { incident: String(period.end), since: String(period.start) })
 }
 
+function compareWithoutMechanism(part: string | undefined): void {
+  // The answer also opens Breaking points, whose tab would hide the comparison's table.
+  usePanels.setState({ showsBreakingPoints: false })
+  if (part) compare({ kind: 'without', part })
+  else compare({ kind: useSession.getState().frame?.outcome?.isOff ? 'restored' : 'without' })
+}
+
 export function followSuggestion(suggestion: Suggestion): void {
   if (suggestion.kind === 'tune')
     document
@@ -45,9 +52,7 @@ export function followSuggestion(suggestion: Suggestion): void {
         `[data-param="${suggestion.setting}"] :is([type="range"], [role="switch"], input:checked, select)`,
       )
       ?.focus()
-  else if (suggestion.kind === 'without' && suggestion.part) compare({ kind: 'without', part: suggestion.part })
-  else if (suggestion.kind === 'without')
-    compare({ kind: useSession.getState().frame?.outcome?.isOff ? 'restored' : 'without' })
+  else if (suggestion.kind === 'without') compareWithoutMechanism(suggestion.part)
   else if (suggestion.kind === 'walkthrough') showIncident()
   else if (suggestion.kind === 'edit') pointAtBands()
   else compareSettings()
