@@ -302,6 +302,7 @@ test.each([
 
 test.each<Exclude<OtherRun, { kind: 'settings' }>>([
   { kind: 'action', episode: 'crash 1' },
+  { kind: 'action', episode: 'crash 1', onlyEnd: true },
   { kind: 'restored' },
   { kind: 'without', part: 'unnoticed', from: 3000 },
 ])('links and files carry %o', (otherRun) => {
@@ -322,6 +323,7 @@ test.each([
   ['kind=without;part=x', 'part', 1],
   ['kind=without;from=-1', 'from', 1],
   ['kind=without;from=soon', 'from', 1],
+  ['kind=without;from=true', 'from', 1],
   // 0.13.0 accepted these, so they must not make the CLI reject the scenario.
   ['kind=without;from=1e999', 'from', 0],
   ['kind=without;from=10000000001', 'from', 0],
