@@ -1,9 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Caption } from './caption.ts'
 import type { Interception } from './interception.ts'
-import type { AnyLab } from './lab.ts'
 import type { Params, ParamValues, Values } from './param.ts'
-import { asSystem } from './system/lab.ts'
 
 /** A total over the whole run, by which two runs are compared. Lower is better, unless it `isBenefit`. */
 export interface Figure<P extends Params = Params, World = unknown> {
@@ -138,15 +136,6 @@ export interface RunOutcome {
   readonly unfinished?: readonly string[]
   /** For each drop or delay so far, whether its message was in flight. A run does not always send the other's messages. */
   readonly intercepted?: readonly boolean[]
-}
-
-/** Returns the declaration by which a lab's runs are compared, if it has one. A system has its figures, but no mechanism. */
-export const findWithout = (lab: AnyLab): Without | undefined => lab.play?.without ?? asSystem(lab)?.figures
-
-export function withoutOf(lab: AnyLab): Without {
-  const without = findWithout(lab)
-  if (!without) throw new Error(`${lab.id} has no figures to compare.`)
-  return without
 }
 
 type Declared<P extends Params, World> = Omit<Without<P, World>, 'label' | 'name' | 'set' | 'hint'> & {

@@ -1,10 +1,11 @@
 // Plays copies of a comparison's two runs through its period.
 
 import type { Millis } from '../base/units.ts'
+import { withoutOf } from '../contract/compared-figures.ts'
 import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { playSpeedOf } from '../contract/play.ts'
-import { readOutcome, withoutOf } from '../contract/without.ts'
+import { readOutcome } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
 import {
   findPeriod,

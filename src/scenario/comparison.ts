@@ -1,6 +1,7 @@
 // The verdict of a comparison. Play, a story's last beat, a slide and a clip all take theirs from `judgeComparison`.
 
 import { formatEventTime, type Millis } from '../base/units.ts'
+import { findWithout, withoutOf } from '../contract/compared-figures.ts'
 import type { LabComparison, ShownReason, Situation } from '../contract/comparison.ts'
 import { designOf } from '../contract/design/design-slot.ts'
 import { toCompared } from '../contract/display/comparison-table.ts'
@@ -14,15 +15,7 @@ import {
 } from '../contract/display/comparison-text.ts'
 import { inSentence } from '../contract/display/tuning-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import {
-  type Figure,
-  figuresOf,
-  findWithout,
-  isHarm,
-  type RunOutcome,
-  type Without,
-  withoutOf,
-} from '../contract/without.ts'
+import { type Figure, figuresOf, isHarm, type RunOutcome, type Without } from '../contract/without.ts'
 import {
   findGreatestDifference,
   type Period,

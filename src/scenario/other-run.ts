@@ -1,6 +1,7 @@
 // Derives the scenario and the title of a comparison's other run from its value.
 
 import { capitalize, formatEventTime, type Millis } from '../base/units.ts'
+import { withoutOf } from '../contract/compared-figures.ts'
 import type { Removable } from '../contract/comparison.ts'
 import { labOf } from '../contract/derive.ts'
 import { DESIGN, designOf } from '../contract/design/design-slot.ts'
@@ -11,7 +12,6 @@ import { applyDependentBounds, getParam, type ParamValues } from '../contract/pa
 import { PLAY } from '../contract/play.ts'
 import { isSystem } from '../contract/system/lab.ts'
 import type { Without } from '../contract/without.ts'
-import { withoutOf } from '../contract/without.ts'
 import { withoutEpisode } from './episode-edits.ts'
 import { nameEpisode } from './episode-text.ts'
 import { type Episode, listEpisodes } from './episodes.ts'

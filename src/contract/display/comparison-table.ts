@@ -1,7 +1,8 @@
 // The table of a comparison, from the figures that a lab declares.
 
+import { withoutOf } from '../compared-figures.ts'
 import type { AnyLab } from '../lab.ts'
-import { type Figure, figuresOf, type RunOutcome, type Without, withoutOf } from '../without.ts'
+import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
 import { listClearDifferences } from './comparison-text.ts'
 import { findLargest, formatCell, formatGap } from './differences.ts'
 

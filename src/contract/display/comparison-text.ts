@@ -1,9 +1,10 @@
 // Words the difference between two runs: one gain and one price. `scenario/comparison.ts` makes the verdict of it.
 
 import { pluralize } from '../../base/units.ts'
+import { withoutOf } from '../compared-figures.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
-import { type Figure, figuresOf, isHarm, type RunOutcome, type Without, withoutOf } from '../without.ts'
+import { type Figure, figuresOf, isHarm, type RunOutcome, type Without } from '../without.ts'
 import {
   type Difference,
   formatCell,
