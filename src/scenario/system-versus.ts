@@ -9,7 +9,6 @@ import { asSystem } from '../contract/system/lab.ts'
 import { isSameAct, isTunable, type Scenario, withSettings } from './scenario.ts'
 import { differingFrom, pick } from './setting-changes.ts'
 import { isSameValue } from './spec-positions.ts'
-import type { TunedRun, Tuning } from './tune/tuning.ts'
 
 /** A run, as the undo history keeps it. */
 interface PlayedRun {
@@ -21,7 +20,7 @@ const listPlanned = (lab: AnyLab, { params }: Scenario): readonly PlannedAct[] =
   asSystem(labOf(lab, params))?.plannedActs ?? []
 
 /** Gives a run these settings from the start. The changes that its file schedules are faults, and stay. */
-const withSystemSettings = (lab: AnyLab, scenario: Scenario, settings: ParamValues): Scenario =>
+export const withSystemSettings = (lab: AnyLab, scenario: Scenario, settings: ParamValues): Scenario =>
   withSettings(scenario, settings, listPlanned(lab, scenario))
 
 /** Returns all parameters of the other system. */
@@ -31,12 +30,6 @@ export const toOtherSystem = (lab: AnyLab, { params }: Scenario, overrides: Para
 /** Returns what another system has in place of the run's parameters. Moved nodes are no difference. */
 export const toOverrides = ({ params }: Scenario, other: ParamValues): ParamValues =>
   pick(other, (name) => !isSameValue(name, params[name], other[name]))
-
-/** Rewrites the user's run with other settings, and leaves the other system as it is. */
-export function retuneSystem(lab: AnyLab, scenario: Scenario, { overrides }: Tuning, values: ParamValues): TunedRun {
-  const after = withSystemSettings(lab, scenario, values)
-  return { after, tuning: { overrides: toOverrides(after, toOtherSystem(lab, scenario, overrides)) } }
-}
 
 /** Whether a system has the service or setting to which an act refers. */
 export const supportsAct = ({ acts, params }: AnyLab, act: PlannedAct): boolean =>

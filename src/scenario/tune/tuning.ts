@@ -2,6 +2,7 @@ import type { AnyLab } from '../../contract/lab.ts'
 import { applyDependentBounds, getParam, type ParamValues } from '../../contract/param.ts'
 import { isTunable, type Scenario, withSettings } from '../scenario.ts'
 import { differingFrom, pick, withSettingAt } from '../setting-changes.ts'
+import { toOtherSystem, toOverrides, withSystemSettings } from '../system-versus.ts'
 
 /** The settings of a comparison's other run. A link carries `overrides` as `versus`, and `setting` as `tuning`. */
 export interface Tuning {
@@ -55,4 +56,10 @@ export function retune(lab: AnyLab, after: Scenario, tuning: Tuning, values: Par
     after: withSettings(after, change),
     tuning: { overrides, setting, base: isMove ? pick(params, (name) => isTunable(lab, name)) : undefined },
   }
+}
+
+/** Does the same in the builder, where the other run is another system. */
+export function retuneSystem(lab: AnyLab, scenario: Scenario, { overrides }: Tuning, values: ParamValues): TunedRun {
+  const after = withSystemSettings(lab, scenario, values)
+  return { after, tuning: { overrides: toOverrides(after, toOtherSystem(lab, scenario, overrides)) } }
 }

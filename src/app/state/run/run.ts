@@ -30,8 +30,7 @@ import {
   withSettings,
 } from '../../../scenario/scenario.ts'
 import { withSpec } from '../../../scenario/spec-positions.ts'
-import { retuneSystem } from '../../../scenario/system-versus.ts'
-import { retune } from '../../../scenario/tune/tuning.ts'
+import { retune, retuneSystem } from '../../../scenario/tune/tuning.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { listOthersActs } from '../page/received.ts'
