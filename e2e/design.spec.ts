@@ -1,7 +1,7 @@
 import { expect, type Page, type Route } from '@playwright/test'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, findViolations, openAt, openView, release } from './page.ts'
+import { button, clockOf, collectErrors, findViolations, openAt, openView, pasteOnHomePage, release } from './page.ts'
 import { LAPTOP, PHONE } from './windows.ts'
 
 const { empty, tasks } = catalog[0]!.designSlot!
@@ -73,14 +73,7 @@ test('a pasted diagram gets the version marker, shows how it was read and runs',
 test('a README that is pasted on the home page opens in its lab, with the whole window until Run', async ({ page }) => {
   await page.setViewportSize(LAPTOP)
   await page.goto('./#/')
-  await page.getByRole('combobox', { name: 'Search' }).evaluate(
-    (field, pasted) => {
-      const clipboardData = new DataTransfer()
-      clipboardData.setData('text/plain', pasted)
-      field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
-    },
-    `## Breaker\n\n\`\`\`mermaid\n${informal('probe fails')}\n\`\`\``,
-  )
+  await pasteOnHomePage(page, `## Breaker\n\n\`\`\`mermaid\n${informal('probe fails')}\n\`\`\``)
   await expect(page.getByText('Your diagram, in Circuit breaker.')).toBeVisible()
   await expect(reading(page).getByRole('row').last()).toBeInViewport()
   await expect(page.locator('.design .d-drawing')).toBeInViewport({ ratio: 1 })

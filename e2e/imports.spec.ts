@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, collectErrors, findViolations, openAllSettings, openAt } from './page.ts'
+import { button, collectErrors, findViolations, openAllSettings, openAt, pasteOnHomePage } from './page.ts'
 
 async function openImporter(page: Page, name: string): Promise<void> {
   await button(page, 'Tools').click()
@@ -134,12 +134,7 @@ test('the home page searches for pasted words, and leads a snippet to its lab, w
 }) => {
   await page.goto('./#/')
   const search = page.getByRole('combobox', { name: 'Search' })
-  const paste = (text: string) =>
-    search.evaluate((field, pasted) => {
-      const event = new ClipboardEvent('paste', { bubbles: true, clipboardData: new DataTransfer() })
-      event.clipboardData!.setData('text/plain', pasted)
-      field.dispatchEvent(event)
-    }, text)
+  const paste = (text: string) => pasteOnHomePage(page, text)
   await paste('our pods restart\nwhen the database is slow')
   await expect(search).toBeFocused()
   await paste('consecutive5xxErrors: 7\nbaseEjectionTime: 30s')

@@ -1,9 +1,10 @@
 // Records the pictures of the README, the guides and link previews from the built site: `npm run regenerate manual`.
+
 import { readFileSync } from 'node:fs'
 import { chromium, type Page } from '@playwright/test'
 import { ensureBrowser } from '../src/tooling/browser.mjs'
 import { build, isBuilt } from '../src/tooling/build.mjs'
-import { button, dragSlider } from './page.ts'
+import { button, dragSlider, pasteOnHomePage } from './page.ts'
 import { startPrivateServer } from './site.ts'
 import { waitForSlide } from './slides.ts'
 
@@ -108,11 +109,7 @@ async function recordReceived(page: Page): Promise<void> {
 async function recordReading(page: Page): Promise<void> {
   const [, diagram = ''] = /```text\n([^`]+)/.exec(readFileSync('docs/guides/play.md', 'utf8')) ?? []
   await page.goto('./#/')
-  await page.locator('.import-line').evaluate((line, pasted) => {
-    const clipboardData = new DataTransfer()
-    clipboardData.setData('text/plain', pasted)
-    line.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
-  }, diagram)
+  await pasteOnHomePage(page, diagram)
   await page.getByText('Who may release the lock?').waitFor()
   await saveWindow(page, 'reading')
 }

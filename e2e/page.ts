@@ -245,3 +245,12 @@ export async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<v
 /** Reveals the files, embeds, sequences and digest of the open Share dialog. */
 export const expandShare = (page: Page): Promise<void> =>
   page.getByText('Files, embeds, sequences and the digest').click()
+
+/** Pastes a text into the home page's field for a search or a file. */
+export function pasteOnHomePage(page: Page, text: string): Promise<void> {
+  return page.getByRole('combobox', { name: 'Search' }).evaluate((field, pasted) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', pasted)
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  }, text)
+}

@@ -3,7 +3,18 @@ import { expect, type Locator } from '@playwright/test'
 import { decodeFrames } from 'modern-gif'
 import { testOnFirstVisit as test } from './fixtures.ts'
 import { runFor, runUntil } from './lockstep.ts'
-import { button, cellsOf, collectErrors, dragSlider, eventOf, runPast, selectSpeed, shownDigest } from './page.ts'
+import {
+  button,
+  cellsOf,
+  collectErrors,
+  dragSlider,
+  eventOf,
+  otherRun,
+  pasteOnHomePage,
+  runPast,
+  selectSpeed,
+  shownDigest,
+} from './page.ts'
 
 /** The two counts that a pattern captures in a sentence. */
 async function readCounts(sentence: Locator, pattern: RegExp): Promise<readonly [number, number]> {
@@ -125,4 +136,15 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   expect(await shownDigest(recipient)).toBe(digest)
   await recipient.close()
   expect(errors).toEqual([])
+})
+
+test('the README’s last step: a pasted probe opens on its breaking point', async ({ page }) => {
+  const [, probe = ''] = /```yaml\n(.*?) *```/s.exec(readFileSync('README.md', 'utf8')) ?? []
+  await page.goto('./')
+  await pasteOnHomePage(page, probe)
+  await button(page, /^Start a run with the/).click()
+  const first = page.locator('.breaking-points[aria-busy="false"] .limit').first()
+  await expect(first).toContainText('A start of up to 20 s holds. From 30 s, the pod restarts forever.')
+  await first.getByRole('button', { name: 'Show it break' }).click()
+  await expect(otherRun(page)).toContainText('20 s')
 })
