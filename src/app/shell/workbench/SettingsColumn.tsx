@@ -3,6 +3,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { useTaskControls } from '../../features/course/practice/store.ts'
 import { Settings } from '../../features/play/parameters/Settings.tsx'
+import { useReceivedRun } from '../../features/play/summary/ReceivedRun.tsx'
 import { ScenarioSummary } from '../../features/play/summary/ScenarioSummary.tsx'
 import { useSettingFocus } from '../../state/lesson/setting-focus.ts'
 import { closeSideTool, type SideTool, usePanels } from '../../state/page/panels.ts'
@@ -43,6 +44,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   const item = usePanels((state) => state.course)
   const taskControls = useTaskControls((state) => state.featured)
   const isInWalkthrough = useIsInWalkthrough()
+  const isReceived = useReceivedRun(lab) !== undefined
   useSettingFocus()
   useMoreBelow(useLayout() === 'phone' && !tool && !isInWalkthrough)
   if (isInWalkthrough)
@@ -66,7 +68,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
             <ScenarioSummary lab={lab} />
           )}
         </div>
-        {isSystem(lab) ? <Builder lab={lab} /> : <Settings lab={lab} featured={taskControls} />}
+        {isSystem(lab) ? <Builder lab={lab} /> : <Settings lab={lab} featured={taskControls} isReceived={isReceived} />}
       </ScrollPane>
     </section>
   )

@@ -25,6 +25,8 @@ export interface FeaturedControls {
 interface SettingsProps {
   readonly lab: AnyLab
   readonly featured: FeaturedControls | undefined
+  /** Whether a received link's summary stands in place of the hint. */
+  readonly isReceived?: boolean
 }
 
 /** The main settings follow the values, unless that would move the control that is being edited to another list. */
@@ -47,8 +49,8 @@ function useSendersSettings(isOffered: boolean): readonly string[] {
 }
 
 /** Featured controls, load and faults, the mechanism's main settings, and the way to all others. Each appears once. */
-export function Settings({ lab, featured }: SettingsProps) {
-  const senders = useSendersSettings(featured === undefined)
+export function Settings({ lab, featured, isReceived = false }: SettingsProps) {
+  const senders = useSendersSettings(isReceived && !featured)
   const { params = senders } = featured ?? {}
   const usual = useMainSettings(lab)
   const { dials = lab.dials, settings = usual } = useSession(({ preset }) => exampleOf(lab, preset)) ?? {}

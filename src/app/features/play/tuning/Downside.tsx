@@ -15,6 +15,8 @@ export function Downside({ lab }: { readonly lab: AnyLab }) {
   const isBusy = !verdict && failure === undefined
   const waiting = isBusy ? 'Looking for a downside…' : `Untested. ${failure}`
   const text = verdict && change ? describeDownside(lab, verdict, change) : waiting
+  const action = price ? 'Show the trade-off' : 'Other incidents'
+  const label = verdict && text && (isShown ? 'Shown' : action)
   useNarratedNote('downside', isBusy ? '' : text)
   return (
     <div
@@ -25,18 +27,18 @@ export function Downside({ lab }: { readonly lab: AnyLab }) {
     >
       <p>
         {price && <span aria-hidden>▲ </span>}
-        {text}{' '}
-        {verdict && text && (
-          <button
-            type="button"
-            aria-disabled={isShown}
-            data-hint={price && describeExample(price)}
-            onClick={isShown ? undefined : showDownside}
-          >
-            {isShown ? 'Shown' : price ? 'Show the trade-off' : 'Other incidents'}
-          </button>
-        )}
+        {text} {label && <b aria-hidden>{label}</b>}
       </p>
+      {/* The button lies over the whole clause, because its label alone is too small a target. */}
+      {label && (
+        <button
+          type="button"
+          aria-label={label}
+          aria-disabled={isShown}
+          data-hint={price && describeExample(price)}
+          onClick={isShown ? undefined : showDownside}
+        />
+      )}
     </div>
   )
 }
