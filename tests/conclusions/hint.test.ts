@@ -569,7 +569,7 @@ test.each([
     'hierarchical-control',
     '6600:crowd=2;16400:crowd=6;26500:way=central;38000:way=handed',
     41_500,
-    /with 8 messages.s.* takes 540/,
+    /takes 8 messages.s.* centrally 540/,
   ],
   ['push-or-pull', '1000:pullEvery=1500;3000:way=pull;12000:kill', 40_000, /^Let each agent pull.* Also changed/],
 ])('%s gives its lesson after %s', (id, acts, at, expected) => {

@@ -45,8 +45,8 @@ export const experiment: Experiment<typeof params> = {
     )
   },
   conclude: (_overload, _collapse, cured) =>
-    'Calls queue for longer than their timeout, so **C spends its time on callers that give up**. ' +
-    `With a shared deadline it skips those, and ${cured.rate('answered')} requests/s succeeded on average.`,
+    'Queues use up the timeout, so **C works for callers that give up**. ' +
+    `A shared deadline skips those: ${cured.rate('answered')} requests/s succeeded on average.`,
   notes: (_overload, collapse, cured) => [
     { row: 'signal', text: 'overestimated', start: collapse.end },
     { row: 'result', text: 'timeouts', start: collapse.end },

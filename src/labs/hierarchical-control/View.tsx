@@ -7,6 +7,7 @@ import { Place, Scene } from '../../view/scene/Scene.tsx'
 import { StrategyRow } from '../../view/scene/StrategyRow.tsx'
 import { useTraffic } from '../../view/scene/traffic.ts'
 import { Total } from '../../view/Total.tsx'
+import { useIsInLesson } from '../../view/touch/controls.ts'
 import { Gauge } from '../../view/touch/Gauge.tsx'
 import { Grip } from '../../view/touch/Grip.tsx'
 import { Options } from '../../view/touch/Options.tsx'
@@ -32,6 +33,7 @@ const describeCell = ({ admitted, demand, isExpired, number }: CellAllocation): 
 
 /** Shows the parent, its cells and their database, and compares the three strategies on the same traffic. */
 export default function View({ compact, compared, data, onSet, params, playing, speed }: LabViewProps) {
+  const isInLesson = useIsInLesson(compact)
   const allocation = data as AllocationData
   const settings = params as BudgetParams
   const { cells, hotspot, now, results } = allocation
@@ -52,7 +54,7 @@ export default function View({ compact, compared, data, onSet, params, playing, 
       </>
     ),
   }))
-  const controls = compact ? (
+  const controls = isInLesson ? (
     <>
       {way === 'handed' && <Gauge param="reportEvery" />}
       <Options param="alone" label={definitions.alone.label} options={fallbacks} current={alone} />
@@ -61,7 +63,11 @@ export default function View({ compact, compared, data, onSet, params, playing, 
     !compared && <StrategyRow strategies={strategies} current={way} onChoose={(key) => onSet('way', key)} />
   )
   return (
-    <Scene className="hierarchy-frame" summary={cells.map(describeCell).join(' ')} controls={controls}>
+    <Scene
+      className={isInLesson ? 'hierarchy-frame' : 'hierarchy-frame keeps-controls'}
+      summary={cells.map(describeCell).join(' ')}
+      controls={controls}
+    >
       {(scene) => {
         const layout = arrangeCells(scene)
         const { bottom, top, width } = layout

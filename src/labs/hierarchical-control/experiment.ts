@@ -32,7 +32,9 @@ export const experiment: Experiment<typeof params> = {
       to: 'handed',
       effect: 'lease quotas to the cells',
       watch: 'each cell decide by itself',
-      until: ({ growth, lasted }) => lasted >= 3000 && growth('reports') > 0,
+      // Just after the hotspot has moved, its quota has not followed yet.
+      until: ({ growth, lasted, value }) =>
+        lasted >= 3000 && growth('reports') > 0 && (value('unfinished.followed') === 0 || lasted >= 6000),
     },
   ],
   // All strategies run side by side, so one step gives every figure at the same load.
@@ -49,7 +51,7 @@ export const experiment: Experiment<typeof params> = {
   },
   conclude: (_hotspot, _central, { params: values }) =>
     '**Divide the budget globally, and admit each request locally.** ' +
-    `Quotas followed the hotspot with ${formatCount(countMessages(values, 'handed'), 'messages')}/s, ` +
-    `whereas asking the parent about every request takes ${formatNumber(countMessages(values, 'central'))}.`,
+    `That takes ${formatCount(countMessages(values, 'handed'), 'messages')}/s, ` +
+    `and deciding everything centrally ${formatNumber(countMessages(values, 'central'))}.`,
   notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

@@ -2,6 +2,7 @@ import { formatCount } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { findPace } from '../../view/scene/Messages.tsx'
 import { Scene } from '../../view/scene/Scene.tsx'
+import { useIsInLesson } from '../../view/touch/controls.ts'
 import { Gauge } from '../../view/touch/Gauge.tsx'
 import type { FleetParams } from './params.ts'
 import type { FleetViewData } from './view/data.ts'
@@ -14,9 +15,10 @@ export default function View({ compact, compared, data, params, playing, speed }
   const fleet = data as FleetViewData
   const settings = params as FleetParams
   const { beside, desiredWorkers, summary, way } = fleet
-  const isAlone = compact || compared !== undefined
+  const isInLesson = useIsInLesson(compact)
+  const isAlone = isInLesson || compared !== undefined
   const Picture = isAlone ? Fleet : FleetPair
-  const controls = compact && (
+  const controls = isInLesson && (
     <>
       <Gauge param="loss" />
       {way === 'pull' && <Gauge param="pullEvery" />}

@@ -24,7 +24,10 @@ interface SceneProps {
   readonly totals?: string
   /** For a lab's own styles. A `:has()` rule on the scene would be tested again whenever a marker appears. */
   readonly className?: string
-  /** Gauges and options, which stand in a row below the picture if the screen offers any. */
+  /**
+   * Gauges and options, which stand in a row below the picture if the screen offers any. A low picture drops the row,
+   * unless the class `keeps-controls` says that it shows results.
+   */
   readonly controls?: ReactNode
   readonly children: (size: SceneSize) => ReactNode
 }

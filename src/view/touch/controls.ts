@@ -54,3 +54,9 @@ export const NO_CONTROLS: PictureControls = { number: () => undefined, action: (
 export const PictureControlsContext = createContext(NO_CONTROLS)
 
 export const usePictureControls = (): PictureControls => useContext(PictureControlsContext)
+
+/** Whether a view stands in a lesson or a task. Play's picture is `compact` too while it is low, as above an answer. */
+export function useIsInLesson(compact: boolean | undefined): boolean {
+  const { hasSliders } = usePictureControls()
+  return compact === true && !hasSliders
+}

@@ -11,6 +11,7 @@ import { type PlaceMarkers, useTraffic } from '../../../view/scene/traffic.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { Total } from '../../../view/Total.tsx'
+import { useIsInLesson } from '../../../view/touch/controls.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
 import { type ChainParams, params as declared } from '../params/index.ts'
@@ -42,6 +43,7 @@ function findJourneySpan(timeout: Millis, ...runs: readonly ChainViewData[]): Mi
 
 /** Draws the users, the services that run a timer for each call that they wait for, and C with its queue and workers. */
 export function ServiceChain({ compact, compared, data, params, speed }: LabViewProps) {
+  const isInLesson = useIsInLesson(compact)
   const chain = data as ChainViewData
   const other = (compared ?? chain) as ChainViewData
   const values = params as ChainParams
@@ -56,7 +58,7 @@ export function ServiceChain({ compact, compared, data, params, speed }: LabView
     `Its queue holds ${formatCount(countQueued(last), 'calls')}, ${formatNumber(last.abandoned)} of them abandoned.`
   const controls = (
     <>
-      {!compact && !chain.isFailing && (
+      {!isInLesson && !chain.isFailing && (
         <JourneyBar
           journey={chain.journey}
           depth={values.depth}
@@ -64,7 +66,7 @@ export function ServiceChain({ compact, compared, data, params, speed }: LabView
           span={findJourneySpan(callTimeout, chain, other)}
         />
       )}
-      {compact && showsBudget && (
+      {isInLesson && showsBudget && (
         <TimeBudget
           wait={chain.longestWait}
           work={chain.workAtC}
@@ -74,7 +76,7 @@ export function ServiceChain({ compact, compared, data, params, speed }: LabView
           rejectsLate={begins === 'canFinish' && last.wasted === 0}
         />
       )}
-      {compact && (
+      {isInLesson && (
         <>
           <Gauge param="arrivalRate" />
           <Gauge param="queueRoom" />
@@ -84,7 +86,7 @@ export function ServiceChain({ compact, compared, data, params, speed }: LabView
     </>
   )
   return (
-    <Scene summary={summary} controls={controls}>
+    <Scene className={isInLesson ? '' : 'keeps-controls'} summary={summary} controls={controls}>
       {(size) => {
         const layout = arrangeChain(size, hops.length - 1)
         return (
