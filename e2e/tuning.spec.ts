@@ -3,7 +3,7 @@ import { test } from './fixtures.ts'
 import { button, cellsOf, clockOf, collectErrors, expectAccessible, openAt, showFigure } from './page.ts'
 import { PHONE } from './windows.ts'
 
-test('on a phone, the downside opens the trade-off in Charts, which follows the keyboard, and returns when closing is undone', async ({
+test('on a phone, the downside opens the trade-off, which follows the keyboard and returns when closing is undone', async ({
   page,
 }) => {
   const errors = collectErrors(page)

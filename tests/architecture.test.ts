@@ -197,6 +197,8 @@ function powers(report: (offence: string) => void): VisitorObject {
 const runtimeModules = [
   '/sim/exact.ts',
   '/contract/display/comparison-table.ts',
+  '/contract/design/fenced-diagrams.ts',
+  '/contract/display/diagram.ts',
   '/contract/display/differences.ts',
   '/contract/display/slider-stops.ts',
   '/contract/display/layout.ts',

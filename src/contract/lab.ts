@@ -288,13 +288,6 @@ export interface Lab<
 /** A lab with its type parameters erased, as used by the catalog, worker and page. */
 export type AnyLab = Lab
 
-/** Returns the machine, flowchart or sequence with this key. Throws if the lab has none. */
-export function getDiagram({ partRegistry }: Pick<AnyLab, 'partRegistry'>, key: string): DiagramDefinition {
-  const diagram = partRegistry.diagrams[key]
-  if (diagram === undefined) throw new Error(`The lab has no diagram “${key}”.`)
-  return diagram
-}
-
 /** Erases the types of some of a lab's declarations, so that they can be part of an `AnyLab`. */
 export function eraseTypes<P extends Params, World, Event, Key extends keyof AnyLab>(
   declarations: Partial<Lab<P, World, Event>> & Record<Key, unknown>,

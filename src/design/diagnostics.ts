@@ -71,7 +71,7 @@ export interface Remedy {
   readonly words?: string
   readonly replacement?: string
   /** The rule that a `%% rule:` line can give those words, which then stay as they are. */
-  readonly means?: string
+  readonly rule?: string
   readonly completion?: Completion | undefined
   /** The line to change places with. */
   readonly swap?: { readonly line: number; readonly label: string } | undefined
@@ -83,8 +83,8 @@ export interface Remedy {
 }
 
 /** Returns the fix that adds a line such as `%% rule: Up --> Down "silent for 20 s" means after 15 s`. */
-const toAnswer = ({ means, parts: [part] = [], words }: Remedy): Completion | undefined =>
-  means && part ? { label: `Run it as ${means}`, lines: [writeAnswer(nameSubject(part, words), [means])] } : undefined
+const toAnswer = ({ rule, parts: [part] = [], words }: Remedy): Completion | undefined =>
+  rule && part ? { label: `Run it as ${rule}`, lines: [writeAnswer(nameSubject(part, words), [rule])] } : undefined
 
 /** Maximum number of diagnostics for a design that cannot run. */
 const MAX_DIAGNOSTICS = 50

@@ -348,7 +348,7 @@ class FlowInterpreter {
       this.#diagnostics.warn(line, `“${label}” names no decision of this lab, so it runs as “${rule}”.`, {
         parts: [{ from: name }],
         words: label,
-        means: rule,
+        rule,
       })
     this.#reportUnsupported(name, rule)
     return [{ line, from: name, text: `entry / ${rule}` }]

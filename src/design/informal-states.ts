@@ -313,7 +313,7 @@ class StateInterpreter {
     const reset = interpretLabel(text, { ...this.#ends(label), resetsOnSuccess: true }, this.#context).rules
     if (reset.length === 0 || reset.join() === rules.join()) return
     const message = `“${label.text}” runs as “${rules[0]}”, which does not cover the note “${note.trim()}”.`
-    this.#diagnostics.warn(line, message, { parts: [{ from, to }], words: label.text, means: reset.join('; ') })
+    this.#diagnostics.warn(line, message, { parts: [{ from, to }], words: label.text, rule: reset.join('; ') })
   }
 
   /** Quotes a label such as “holder crashes”, which gets its rule from an event that the mechanism cannot observe. */

@@ -192,7 +192,7 @@ class OutcomeCheck {
     this.#diagnostics.warn(arrow.line, message, {
       parts: [{ from: states[arrow.from]!.name, to: states[arrow.to!]!.name }],
       words: label,
-      means: `after ${(toMillis(duration) - toMillis(earlier)) / 1000} s`,
+      rule: `after ${(toMillis(duration) - toMillis(earlier)) / 1000} s`,
     })
   }
 

@@ -1,4 +1,5 @@
-import { type AnyLab, getDiagram } from '../contract/lab.ts'
+import { getDiagram } from '../contract/display/diagram.ts'
+import type { AnyLab } from '../contract/lab.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { Drawable } from '../machine/part.ts'
 

@@ -1,6 +1,7 @@
 import { formatNumber } from '../base/units.ts'
+import { getDiagram } from '../contract/display/diagram.ts'
 import { formatReason, valuesByName } from '../contract/display/text.ts'
-import { type AnyLab, type Diagram, getDiagram } from '../contract/lab.ts'
+import type { AnyLab, Diagram } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
 import { formatStepResult, formatStepTitle, type MoveDetails, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'

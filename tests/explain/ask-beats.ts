@@ -55,7 +55,8 @@ export const askLastBeat = (
 export const formatChapters = ({ chapters, isMostHarmful, mainChapter }: Incident): string =>
   chapters
     .flatMap((chapter, index) => [
-      `${formatEventTime(chapter.start)} ${chapter.heading}${index === mainChapter ? (isMostHarmful ? ' * Most harm' : ' *') : ''}`,
+      `${formatEventTime(chapter.start)} ${chapter.heading}` +
+        (index === mainChapter ? (isMostHarmful ? ' * Most harm' : ' *') : ''),
       ...chapter.beats.map((beat) => {
         const text = beat.text.replaceAll('**', '')
         const title = text.startsWith(beat.title) ? '' : `[${beat.title}] `

@@ -1,6 +1,7 @@
 import { formatQuantity } from '../../base/units.ts'
+import { getDiagram } from '../../contract/display/diagram.ts'
 import { PLACEHOLDER } from '../../contract/display/text.ts'
-import { type AnyLab, getDiagram } from '../../contract/lab.ts'
+import type { AnyLab } from '../../contract/lab.ts'
 import type { Param, ParamValues } from '../../contract/param.ts'
 import { isSystem } from '../../contract/system/lab.ts'
 import { type DiagramDefinition, type MermaidOptions, type MermaidSource, toMermaid } from '../../machine/mermaid.ts'

@@ -1,6 +1,7 @@
 import type { PartText } from '../../machine/part.ts'
-import { type AnyLab, getDiagram } from '../lab.ts'
+import type { AnyLab } from '../lab.ts'
 import type { NumberParam, Param, ParamValue, ParamValues } from '../param.ts'
+import { getDiagram } from './diagram.ts'
 
 /** A number stays near its value, because at its ends it would also move the thresholds that it only bounds. */
 function listNeighbours({ min, max }: NumberParam, value: number): readonly number[] {

@@ -1,7 +1,8 @@
 import type { Machine } from '../../machine/machine.ts'
 import { DESIGN } from '../design/design-slot.ts'
-import { type AnyLab, getDiagram, type Highlight } from '../lab.ts'
+import type { AnyLab, Highlight } from '../lab.ts'
 import { getParam, type ParamValue, type ParamValues } from '../param.ts'
+import { getDiagram } from './diagram.ts'
 
 /** The key of the Code tab. */
 export const CODE = 'code'

@@ -26,7 +26,8 @@ const isEvent = ({ role }: Beat): boolean => role === 'harm' || role === 'respon
 const toPattern = (text: string): string => text.replaceAll(/\S*\d\S*|\b[A-Z]\b/g, '')
 
 function endAlike(earlier: Chapter | undefined, later: Chapter): boolean {
-  const [before, after] = [earlier?.beats.at(-1), later.beats.at(-1)]
+  const before = earlier?.beats.at(-1)
+  const after = later.beats.at(-1)
   return !!before && before.tone === after?.tone && toPattern(before.title) === toPattern(after.title)
 }
 

@@ -1,5 +1,6 @@
+import { getDiagram } from '../../contract/display/diagram.ts'
 import { findDefaultDiagram } from '../../contract/display/visible-parts.ts'
-import { type AnyLab, getDiagram } from '../../contract/lab.ts'
+import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Flow } from '../../machine/flow.ts'
 import { type Machine, topLevelState } from '../../machine/machine.ts'

@@ -234,7 +234,9 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
       }),
       onEvent([flow.letsIn], { role: 'recovery' }, ({ replica }, run) => ({
         title: 'A pod came back.',
-        text: `Pod ${hostName(replica)} ${hasRoutingProbe(run) ? 'passes its probes' : 'has no readiness probe to wait for'}, so it is **back in rotation** and gets requests again.`,
+        text:
+          `Pod ${hostName(replica)} ${hasRoutingProbe(run) ? 'passes its probes' : 'has no readiness probe to wait for'}, ` +
+          'so it is **back in rotation** and gets requests again.',
         object: hostName(replica),
       })),
       onEvent([container.starts], { role: 'response', isDetail: true }, ({ container: host }) => ({

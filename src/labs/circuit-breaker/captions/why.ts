@@ -172,7 +172,8 @@ export const explanations = [
     const needs =
       holds === undefined
         ? `needs ${formatCount(lacking, 'more results')} before it may open`
-        : `${isFinal ? 'never' : 'rarely'} has the ${formatNumber(among + lacking)} results that it needs to open, because older ones leave its window`
+        : `${isFinal ? 'never' : 'rarely'} has the ${formatNumber(among + lacking)} results that it needs to open, ` +
+          'because older ones leave its window'
     const rest = lacking > 0 ? needs : `opens at ${tripCount}`
     const count = `counts ${formatCount(bad, isSlow ? 'slow calls' : 'failures')}, and ${rest}`
     const counting = findCountingSwitch(inquiry.present.world.failedWith)

@@ -1,6 +1,7 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { type AnyLab, getDiagram } from '../../../../contract/lab.ts'
+import { getDiagram } from '../../../../contract/display/diagram.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Recipe, RecipeTarget } from '../../../../worker/protocol.ts'
 import { nodeInfo } from '../../../diagram/topology.ts'
 import { type DiagramSelection, useDiagramSelection } from '../../../state/page/diagram-selection.ts'

@@ -1,6 +1,7 @@
 import { useMemo, useRef } from 'react'
 import { DESIGN } from '../../../../../contract/design/design-slot.ts'
-import { type AnyLab, getDiagram } from '../../../../../contract/lab.ts'
+import { getDiagram } from '../../../../../contract/display/diagram.ts'
+import type { AnyLab } from '../../../../../contract/lab.ts'
 import type { DiagramEditor } from '../../../../diagram/diagram-props.ts'
 import { renderSvg } from '../../../../diagram/draw.ts'
 import { createFixedLayout } from '../../../../diagram/fixed-layout.ts'
