@@ -37,6 +37,21 @@ faults: [{ at: 2s, service: db, slow: 1000 }]`
   })
 
   test.each([
+    ['first', '{ orders: {}, catalog: { timeout: 100ms } }'],
+    ['second', '{ catalog: { timeout: 100ms, probability: 20% }, orders: {} }'],
+  ])('follows the %s call if it fills a queue, and not one that fails fewer requests', (_, calls) => {
+    const text = `traffic: { to: web, rate: 100, timeout: 10s }
+services:
+  web: { workers: 16, queue: 20, calls: ${calls} }
+  orders: { workers: 32, calls: [db] }
+  catalog: { workers: 32, calls: { db: { probability: 40% } } }
+  db: { workers: 4, serviceTime: 10ms }
+faults: [{ at: 2s, service: db, slow: 10 }]`
+    for (const seconds of [10, 15])
+      expect(chainOf(text, seconds)).toContainEqual(link('effect', /of web wait for orders/, 'web.calls.orders.timeout'))
+  })
+
+  test.each([
     ['probe-cascade', 69, link('cause', /liveness probes/, 'api.livenessProbe.failureThreshold')],
     ['cold-cache', 60, link('effect', /cache misses overload database/)],
     ['retry-amplification', 35, link('note', /Retries sustain/)],

@@ -14,11 +14,21 @@ function countLost({ diagnosis }: SystemWorld, plan: Plan, edge: number): number
   return plan.edges[edge]!.optional || ratioOf(call, lost) < DEGRADED_FROM ? 0 : lost
 }
 
+/** The requests that a service's queue rejects because of a call, by its share of the time that all calls lose. */
+function countCrowdedOut(world: SystemWorld, plan: Plan, edge: number): number {
+  const { from } = plan.edges[edge]!
+  const service = world.diagnosis.services[from]
+  if (!service || service.overflowed < DEGRADED_FROM || service.calling <= service.processing) return 0
+  const lostIn = (call: number): number => Math.max(0, timeLostIn(world, call))
+  const total = plan.services[from]!.edges.reduce((sum, call) => sum + lostIn(call), 0)
+  return (service.overflowed * world.services[from]!.recent.requests * lostIn(edge)) / Math.max(1, total)
+}
+
 /** Whether a step clearly costs more requests than another, or else more time. Only calls are measured. */
 function isWorse(world: SystemWorld, plan: Plan, { edge }: CausalStep, { edge: other }: CausalStep): boolean {
   if (edge === undefined || other === undefined) return false
-  const lost = countLost(world, plan, edge)
-  const otherLost = countLost(world, plan, other)
+  const lost = countLost(world, plan, edge) + countCrowdedOut(world, plan, edge)
+  const otherLost = countLost(world, plan, other) + countCrowdedOut(world, plan, other)
   if (lost > MARGIN * otherLost) return true
   return otherLost <= MARGIN * lost && timeLostIn(world, edge) > MARGIN * Math.max(1, timeLostIn(world, other))
 }
