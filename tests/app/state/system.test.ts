@@ -104,14 +104,28 @@ test('an edit keeps the clock, and reports its replay with the failures before a
   runSystem(text.replace('100%', '0'), 'the error rate')
   await settle()
   expect(state().frame?.position.time).toBe(81_500)
-  expect(useEditReport.getState().replay).toBe(
-    'Replayed the first 1 min 22 s with this change: 0 requests failed, against 81 before.',
-  )
+  expect(useEditReport.getState().replay).toBe('Replayed the first 1 min 22 s: 0 requests failed, against 81 before.')
   undo()
   expect(useEditReport.getState()).toMatchObject({ outcome: 'Undid the error rate.', replay: '' })
   redo()
   expect(useEditReport.getState().outcome).toBe('Redid the error rate.')
   await settle()
+})
+
+test.each([
+  ['a fault', () => triggerAction('a.slow')],
+  ['a change of a setting', () => setParams({ 'a.workers': 3 })],
+])('the report of an edit ends with %s', async (_, act) => {
+  const text = 'traffic: { to: a, rate: 1 }\nservices: { a: { replicas: 3 } }\n'
+  void openSession({ lab: system, scenario: specScenario(derive(text)), play: false })
+  seek(2000)
+  await settle()
+  runSystem(text.replace('3', '2'), 'the replicas')
+  await settle()
+  expect(useEditReport.getState().replay).toBe('Replayed the first 2 s with this change.')
+  void act()
+  await settle()
+  expect(useEditReport.getState().replay).toBe('')
 })
 
 test('a fix keeps a change at its time, as a fault that the text’s own value does not follow', async () => {

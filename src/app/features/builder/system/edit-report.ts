@@ -17,10 +17,10 @@ export function readRunAt(time: Millis): Promise<Frame> {
 const countFailed = ({ readings }: Frame): number => readings.totals['failed'] ?? 0
 
 function describeReplay(before: Frame, after: Frame): string {
-  const replayed = `Replayed the first ${formatDuration(after.position.time)} with this change`
+  const replayed = `Replayed the first ${formatDuration(after.position.time)}`
   // A seek that runs out of its budget resolves with the frame of the next command.
   const isComparable = before !== after && before.position.time === after.position.time
-  if (!isComparable || countFailed(before) + countFailed(after) === 0) return `${replayed}.`
+  if (!isComparable || countFailed(before) + countFailed(after) === 0) return `${replayed} with this change.`
   return (
     `${replayed}: ${formatCount(countFailed(after), 'requests')} failed, ` +
     `against ${formatNumber(countFailed(before))} before.`
@@ -57,9 +57,12 @@ function describeUndo({ future, past }: Session, before: Session): string | unde
 let lastMove: string | undefined
 
 subscribeToRun((session, before) => {
-  if (session.opened !== before.opened) {
+  const hasOpened = session.opened !== before.opened
+  // After a fault or a change of a setting, the report would seem to be about that.
+  if (hasOpened || session.past.at(-1)?.scenario !== before.past.at(-1)?.scenario) {
     awaited = undefined
-    useEditReport.setState({ outcome: (session.opened.undone && lastMove) || '', replay: '', isRejected: false })
+    const outcome = (hasOpened && session.opened.undone && lastMove) || ''
+    useEditReport.setState({ outcome, replay: '', isRejected: false })
   }
   lastMove = describeUndo(session, before)
 })
