@@ -106,7 +106,7 @@ test.each<[Step, string]>([
   [connect('worker', 'jobs'), 'The messages form a cycle'],
   [connect('database', 'worker'), 'database is a database, which makes no calls.'],
   [connect('cache', 'database'), 'cache is a cache, which makes no calls.'],
-  [connect('worker', 'cache'), 'worker has no call whose responses cache could store.'],
+  [connect('worker', 'cache'), 'worker makes no call that could be cached.'],
   [connect('api-2', 'cache'), 'has a cache server already'],
   [add('queue', 'jobs'), 'A queue cannot publish to another queue.'],
   [remove('worker'), 'worker consumes jobs.'],

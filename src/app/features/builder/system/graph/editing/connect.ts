@@ -79,7 +79,7 @@ function planCaching(spec: SystemSpec, from: string, target: string): PlannedEdi
       rejected:
         calls.length > 0
           ? `Every call of ${caller} has a cache server already. Select a call to change it.`
-          : `${caller} has no call whose responses ${cache} could store. Connect it to a database or service first.`,
+          : `${caller} makes no call that could be cached. Connect it to a database or service first.`,
     }
   const path = pathOf(`${chosen.key}.cache`)
   return {
