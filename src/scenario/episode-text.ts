@@ -26,7 +26,10 @@ export function nameEpisode(lab: AnyLab, scenario: Played, episode: Episode): st
   const selectsStrategy = Object.values(lab.probes).some(({ selectedBy }) => selectedBy === control)
   if (selectsStrategy || (param.kind === 'switch' && param.markers))
     return capitalize(markerLabel(lab, { at: start, set: { [control]: values.extreme } }, scenario.params))
-  return `${qualifiedLabel(param)}${param.kind === 'choice' ? ':' : ''} ${formatParamValue(param, values.extreme)}`
+  // The label may be the unit too: "Workers 48", and not "Workers 48 workers".
+  const isUnit = param.kind === 'number' && param.unit === param.label.toLowerCase()
+  const value = formatParamValue(isUnit ? { ...param, unit: '' } : param, values.extreme)
+  return `${qualifiedLabel(param)}${param.kind === 'choice' ? ':' : ''} ${value}`
 }
 
 /** Returns the settings that the controls showed before an act. Unlike `paramsAt`, it is cheap enough for each line of a list. */

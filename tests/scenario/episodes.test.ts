@@ -112,6 +112,7 @@ test.each([
     '1000:web.slow;2000:web.crash;3000:web.recover(fault=3)',
     ['web 10× slower 1000- 0/', 'web crash 2000-3000 1/2'],
   ],
+  ['a label that is the unit is not repeated', 'system', '1000:web.workers=48', ['web: Workers 48 1000- 0/']],
   ['a timed fault ends by itself', 'distributed-lock', '1000:pause', ['Pause of 3.5 s 1000-4500 0/']],
   ['a burst has no length', 'rate-limiting', '1000:burst', ['Burst of 25 1000-1000 0/']],
 ])('%s', async (_, id, acts, expected) => {
