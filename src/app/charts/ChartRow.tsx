@@ -230,13 +230,17 @@ function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | nu
   const { samples: all, view } = useScheduledValue(props.scheduler, id, element, props.newest)
   const samples = all[source]
   const beside = peer && all[peer]
-  const last = useRef<ChartRowData>(undefined)
+  const last = useRef<{ readonly data: ChartRowData; readonly levels: typeof levels }>(undefined)
   return useMemo(() => {
-    const before = last.current && isNear(last.current.view, view) ? last.current.range : undefined
+    const session = useSession.getState()
     // An axis shrinks only as time passes, so it holds still under a dragged band.
-    const now = selectOwner(useSession.getState()) === 'band' ? 0 : performance.now()
+    const isHeld = selectOwner(session) === 'band'
+    const now = isHeld ? 0 : performance.now()
+    // A paused chart gets no later redraw, so its axis would keep the highest value that a slider has passed.
+    const refits = !isHeld && !session.playing && last.current?.levels !== levels
+    const before = last.current && !refits && isNear(last.current.data.view, view) ? last.current.data.range : undefined
     const data = prepareRowData({ samples, beside, view, chart, levels, hidden, overlaid, overshoots }, before, now)
-    last.current = data
+    last.current = { data, levels }
     return { ...data, samples, besideSamples: beside }
   }, [samples, beside, view, chart, levels, hidden, overlaid, overshoots])
 }
