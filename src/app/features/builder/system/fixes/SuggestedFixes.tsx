@@ -2,20 +2,18 @@ import './fixes.css'
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { formatTimeRemaining } from '../../../../../base/time-remaining.ts'
-import { formatCount } from '../../../../../base/units.ts'
+import { formatCount, formatDuration } from '../../../../../base/units.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
-import { isSameScenario } from '../../../../../course/model/step-move.ts'
 import { type FixReport, listOffered } from '../../../../../system/analysis/fixes/report.ts'
 import { describeFixMethod, summarizeFixes } from '../../../../../system/analysis/fixes/text.ts'
 import { useFixSearch } from '../../../../state/jobs/fix-search.ts'
 import { finishStep } from '../../../../state/page/journey.ts'
-import { useSession } from '../../../../state/session/session.ts'
 import { IconButton } from '../../../../ui/IconButton.tsx'
 import { LoadError } from '../../../../ui/LoadError.tsx'
 import { useDoubts } from '../journey/use-doubts.ts'
-import { getCurrentRun, useSystemText } from '../system-text.ts'
+import { useSystemText } from '../system-text.ts'
 import { FixCard } from './FixCard.tsx'
-import { suggestFixes, useOpenChallenge } from './start-search.ts'
+import { suggestFixes, useIsSearchCurrent, useOpenChallenge } from './start-search.ts'
 
 /** The first runs include the start of the workers, so the time left is estimated only after this many. */
 const FIRST_ESTIMATE = 8
@@ -46,8 +44,7 @@ export function SuggestedFixes({ lab }: { readonly lab: AnyLab }) {
   const search = useFixSearch()
   const challenge = useOpenChallenge(lab)
   const text = useSystemText(lab)
-  const scenario = useSession((state) => getCurrentRun(state)?.scenario)
-  const isCurrent = scenario !== undefined && search.scenario !== undefined && isSameScenario(scenario, search.scenario)
+  const isCurrent = useIsSearchCurrent()
   const isRunning = isCurrent && search.running
   const report = isCurrent ? search.report : undefined
   const section = useRef<HTMLElement>(null)
@@ -91,6 +88,7 @@ export function SuggestedFixes({ lab }: { readonly lab: AnyLab }) {
             {notice}
           </p>
         ))}
+      {report && hasFixes && <p className="note">Figures are for runs of {formatDuration(report.until)}.</p>}
       {report &&
         offered.map((fix) => <FixCard key={fix.label} fix={fix} report={report} text={text} onApplied={finish} />)}
       <p className="note" role="status" aria-busy={isRunning}>

@@ -8,7 +8,7 @@ import { ToneShape } from '../../../../../view/ToneShape.tsx'
 import { openDialog } from '../../../../state/page/dialogs.ts'
 import { type JourneyStep, useFinishedSteps } from '../../../../state/page/journey.ts'
 import { lazyComponent } from '../../../../ui/lazy.tsx'
-import { suggestFixes, useOpenChallenge } from '../fixes/start-search.ts'
+import { suggestFixes, useIsSearchCurrent, useOpenChallenge } from '../fixes/start-search.ts'
 import { useSavedName } from '../store.ts'
 import { planJourney, stepTexts } from './steps.ts'
 import { useDoubts } from './use-doubts.ts'
@@ -22,7 +22,8 @@ export function JourneyBar({ lab }: { readonly lab: AnyLab }) {
   const { hasGuesses, notice } = useDoubts(lab)
   const isObserved = useMemo(() => parseSystem(specOfLab(lab)).spec!.traffic.some(({ observed }) => observed), [lab])
   const isOwn = useSavedName() !== undefined
-  const { next, steps } = planJourney({ finished: useFinishedSteps(), hasGuesses, isObserved, isOwn })
+  const journey = planJourney({ finished: useFinishedSteps(), hasGuesses, isObserved, isOwn })
+  const next = useIsSearchCurrent() ? 'fix' : journey.next
   const challenge = useOpenChallenge(lab)
   const [shown, show] = useState<JourneyStep>()
   const close = (): void => show(undefined)
@@ -36,7 +37,7 @@ export function JourneyBar({ lab }: { readonly lab: AnyLab }) {
     <>
       <nav className="journey" aria-label="Steps">
         <ol>
-          {steps.map(({ isDone, key }, index) => {
+          {journey.steps.map(({ isDone, key }, index) => {
             const { hint, short } = stepTexts[key]
             const label = stepTexts[key].label + (key === 'fix' && challenge ? ' (shows the solution)' : '')
             return (
