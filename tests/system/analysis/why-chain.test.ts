@@ -48,7 +48,9 @@ services:
   db: { workers: 4, serviceTime: 10ms }
 faults: [{ at: 2s, service: db, slow: 10 }]`
     for (const seconds of [10, 15])
-      expect(chainOf(text, seconds)).toContainEqual(link('effect', /of web wait for orders/, 'web.calls.orders.timeout'))
+      expect(chainOf(text, seconds)).toContainEqual(
+        link('effect', /of web wait for orders/, 'web.calls.orders.timeout'),
+      )
   })
 
   test.each([
