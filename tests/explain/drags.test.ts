@@ -554,3 +554,13 @@ test('a repair is not charged with the harm of the values that its drag passed',
   const { account } = askWhy(await open('distributed-lock', `${down};${up}`, 21_494))
   expect(account!.join(' ')).toMatch(/that helped: the storage accepted \d+ valid writes instead of \d+\./)
 })
+
+test('a crash that is long over is not blamed for a rumor that a later drag of the loss stopped', async () => {
+  const fanout = '18538:fanout=3;18832:fanout=4;19117:fanout=6;19320:fanout=7;19595:fanout=8;24040:fanout=7'
+  const times = [29797, 30116, 30460, 30669, 30916, 31190, 31451, 31761, 31994, 32244, 32473, 32770, 33092, 33294]
+  const losses = [9, 32, 59, 81, 90, 85, 70, 53, 38, 32, 35, 43, 54, 65, 76, 84, 87]
+  const drag = [...times, 33616, 33931, 34188].map((at, index) => `${at}:loss=${losses[index] / 100}`).join(';')
+  const { account } = askWhy(await open('gossip', `7336:crash;13784:restart;${fanout};${drag}`, 38_288))
+  expect(account.join()).toContain('“Message loss”')
+  expect(account.join()).not.toContain('Crash a node')
+})

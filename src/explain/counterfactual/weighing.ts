@@ -1,4 +1,5 @@
 // Measurements on a set of replays, shared by `trouble.ts` and `calm.ts`. The README of `explain/` defines the terms.
+
 import type { Cause } from '../../contract/account.ts'
 import type { Difference } from '../../contract/display/differences.ts'
 import type { ControlUses } from '../act-history.ts'
@@ -6,7 +7,16 @@ import { type Amounts, compare, findRemovedShare, MAJORITY, type Measure, OCCURR
 import { isHarm, listWeighedFigures, type NamedFigure, prefer } from '../figures.ts'
 import type { Removal } from '../replays.ts'
 import { type Culprits, type Harm, NO_CULPRITS, type SecondCause } from './causes.ts'
-import { allBut, blamesControl, hasActed, isRecorded, listTakenBack, type ReplaySet, roleOf } from './replay-set.ts'
+import {
+  allBut,
+  blamesControl,
+  hasActed,
+  isRecorded,
+  isStillOn,
+  listTakenBack,
+  type ReplaySet,
+  roleOf,
+} from './replay-set.ts'
 import { COMPARABLE, measureShare, withContributor } from './shares.ts'
 
 /** The share of a figure's total that an action must have added to count as harmful. */
@@ -55,10 +65,29 @@ function isChanceOfLoad(replays: ReplaySet, measure: Measure, acts: ControlUses)
   return measureShare(replays, measure, { acts }) <= CHANCE_MARGINS * margin
 }
 
+/**
+ * Whether a fault that is over only seems necessary, because leaving it out reshuffles later chance events. That is so
+ * if no recorded cause blames it, and a recorded culprit that is still in force brings about most of the effect alone.
+ */
+function isChanceOfPast(
+  replays: ReplaySet,
+  measure: Measure,
+  uses: ControlUses,
+  necessary: readonly ControlUses[],
+): boolean {
+  if (roleOf(replays, uses) !== 'fault' || isStillOn(replays, uses) || isRecorded(replays)(uses)) return false
+  return necessary
+    .filter((other) => isStillOn(replays, other) && isRecorded(replays)(other))
+    .some((other) => weigh(replays, measure, allBut(replays, other)) < measure.needed)
+}
+
 /** Lists the controls without which most of an effect goes, the heaviest first. */
 export function listNecessary(replays: ReplaySet, measure: Measure): readonly ControlUses[] {
   const necessary = rankControls(replays, measure).filter((acts) => weigh(replays, measure, { acts }) >= measure.needed)
-  return prefer(necessary, (uses) => !isChanceOfLoad(replays, measure, uses))
+  return prefer(
+    necessary,
+    (uses) => !isChanceOfLoad(replays, measure, uses) && !isChanceOfPast(replays, measure, uses, necessary),
+  )
 }
 
 /** Lists the controls that each bring about most of an effect alone. Those that have changed a figure are preferred. */
