@@ -3,6 +3,11 @@ import { TermsOf } from './terms/TermsOf.tsx'
 import { placeTooltip } from './tooltip-place.ts'
 
 const DELAY = 350
+/** A pointer that is within this many pixels of where it pressed has not moved. */
+const RESTING_DISTANCE = 4
+
+const isRestingAt = (press: MouseEvent | undefined, event: MouseEvent): boolean =>
+  press !== undefined && Math.hypot(event.clientX - press.clientX, event.clientY - press.clientY) <= RESTING_DISTANCE
 
 /** Shows the `data-hint` text of the hovered or keyboard-focused element. */
 export default function Tooltip() {
@@ -22,8 +27,9 @@ export default function Tooltip() {
   }, [shown, text])
   useEffect(() => {
     let waiting: ReturnType<typeof setTimeout> | undefined
-    // A pressed element gets no tooltip, which could cover the result of the press.
+    // A tooltip could cover the result of a press, so the pressed element gets none, nor does one that takes its place.
     let pressedOn: Element | null = null
+    let press: MouseEvent | undefined
     const show = (event: Event, delay: number): void => {
       clearTimeout(waiting)
       const target = event.target instanceof Element ? event.target.closest('[data-hint]') : null
@@ -36,11 +42,16 @@ export default function Tooltip() {
       clearTimeout(waiting)
       setShown(undefined)
     }
-    const over = (event: Event): void => show(event, DELAY)
+    const over = (event: MouseEvent): void => {
+      if (isRestingAt(press, event)) return
+      press = undefined
+      show(event, DELAY)
+    }
     const focused = (event: Event): void => {
       if (event.target instanceof Element && event.target.matches(':focus-visible')) show(event, 0)
     }
-    const down = (event: Event): void => {
+    const down = (event: MouseEvent): void => {
+      press = event
       pressedOn = event.target instanceof Element ? event.target.closest('[data-hint]') : null
       hide()
     }

@@ -16,3 +16,25 @@ test('a tooltip follows the hint of its element', async () => {
   await vi.waitFor(() => expect(host.textContent).toBe('Restores the backend'), 10_000)
   root.unmount()
 })
+
+test('an element that appears under the pointer after a press has no tooltip until the pointer comes back', () => {
+  vi.useFakeTimers()
+  const pressed = document.body.appendChild(document.createElement('button'))
+  const successor = document.body.appendChild(document.createElement('button'))
+  const host = document.body.appendChild(document.createElement('div'))
+  const root = createRoot(host)
+  flushSync(() => root.render(<Tooltip />))
+  successor.dataset['hint'] = 'Replays both runs'
+  const point = (element: Element, type: string, clientX: number) => {
+    element.dispatchEvent(new MouseEvent(type, { bubbles: true, clientX }))
+    flushSync(() => vi.runAllTimers())
+  }
+  point(pressed, 'pointerdown', 100)
+  point(successor, 'pointerover', 101)
+  expect(host.textContent).toBe('')
+  point(document.body, 'pointerover', 200)
+  point(successor, 'pointerover', 101)
+  expect(host.textContent).toBe('Replays both runs')
+  root.unmount()
+  vi.useRealTimers()
+})
