@@ -4,7 +4,7 @@ import { countQueuedAttempts, ejectionCauses } from './captions/causes.ts'
 import type { GatewayCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { GatewayStage } from './model/request.ts'
-import { type GatewayWorld, pooledBackends, SLOW_THRESHOLD } from './model/world.ts'
+import { type GatewayWorld, pooledBackends, recentRate, SLOW_THRESHOLD } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, GatewayWorld>
@@ -35,6 +35,9 @@ function explainFailure({ params: { maxRequests }, world: { incident } }: Run): 
 const rise = ({ before, world }: Run, read: (counts: Run['world']['counts']) => number): number =>
   read(world.counts) - read(before.counts)
 const countEjected = ({ world }: Run): number => pooledBackends(world).filter(({ state }) => state !== 'used').length
+/** The picture's rates come from snapshots, so it shows a flood as 0/s until the first of them. */
+const isFloodUnseen = ({ params: { noisyRate }, world }: Run): boolean =>
+  noisyRate > 0 && recentRate(world, ({ abusiveForwarded, responses }) => abusiveForwarded + responses.limited) === 0
 
 /** Lists the faults that are still in force, as clauses. */
 function listFaults(run: Run): readonly string[] {
@@ -150,10 +153,15 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
           }
         )
       }),
-      onEvent([gates.beforeRefused, gates.afterRefused], { key: 'limited', role: 'response', row: 'signal' }, () => ({
-        title: 'A rate limit rejected requests.',
-        text: 'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. Those never reach the backends.',
-      })),
+      onEvent(
+        [gates.beforeRefused, gates.afterRefused],
+        { key: 'limited', role: 'response', row: 'signal' },
+        (_, run) =>
+          !isFloodUnseen(run) && {
+            title: 'A rate limit rejected requests.',
+            text: 'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. Those never reach the backends.',
+          },
+      ),
       onState(
         { key: 'failed', role: 'harm', object: 'users' },
         (run) =>

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { ExperimentGesture } from '../../../src/contract/experiment.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
+import { TICK_INTERVAL } from '../../../src/labs/api-gateway/model/world.ts'
 import { loadLabCore, loadLabs } from '../../../src/labs/catalog.ts'
 import { loadedBeats, loadGuide } from '../../../src/worker/beats-loader.ts'
 import type { StopPlan } from '../../../src/worker/protocol.ts'
@@ -116,4 +117,11 @@ test('ending another fault has the step’s stops, if that is what the hint asks
   const user = (await open('circuit-breaker')).wait(3).make({ set: 'connectionErrors', to: 0.9 }).wait(12)
   expect(user.progress).toMatchObject({ done: 1, gesture: { set: 'connectionErrors', to: 0 } })
   expect(titlesOf(user.make(user.progress.gesture!)).slice(-2)).toEqual(['The breaker closed.', undefined])
+})
+
+test('the gateway’s first stop waits until its picture has a rate for the flood', async () => {
+  const user = (await open('api-gateway')).wait(3.01)
+  const [first] = planOf(user.make(user.progress.gesture!)).stops
+  expect(first?.beat?.title).toBe('A rate limit rejected requests.')
+  expect(first?.position.time).toBeGreaterThanOrEqual(3000 + TICK_INTERVAL)
 })

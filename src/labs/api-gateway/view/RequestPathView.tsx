@@ -9,6 +9,7 @@ import { Route, turnBack } from '../../../view/scene/Route.tsx'
 import { Scene } from '../../../view/scene/Scene.tsx'
 import { type PlaceMarkers, useTraffic } from '../../../view/scene/traffic.ts'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import { Total } from '../../../view/Total.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { GatewayRequest } from '../model/request.ts'
 import type { GatewayParams } from '../params/index.ts'
@@ -87,13 +88,16 @@ export function RequestPathView({
             <Responses responses={responses} layout={layout} place={place} balancer={gates.length - 1} />
             <Clients name="Users" object="users" width={layout.users} road={road} tone={tone}>
               {harm ?? perSecond(users.rate)}
-              <div className={size.height < 240 ? 'scene-count' : undefined}>
-                {users.failed > 0 ? (
-                  <DroppedWork count={users.failed} label="failed" />
-                ) : (
-                  <DroppedWork count={users.slow} label="slow" tone="caution" />
-                )}
-              </div>
+              {/* Without its number, the label would continue the rate above it: "8/s failed". */}
+              <Total>
+                <div className={size.height < 240 ? 'scene-count' : undefined}>
+                  {users.failed > 0 ? (
+                    <DroppedWork count={users.failed} label="failed" />
+                  ) : (
+                    <DroppedWork count={users.slow} label="slow" tone="caution" />
+                  )}
+                </div>
+              </Total>
               {!compact && (
                 <button
                   type="button"
