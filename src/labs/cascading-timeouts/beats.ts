@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatQuantity } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../base/units.ts'
 import {
   createBeatRules,
   describeTotal,
@@ -18,6 +18,7 @@ type Run = Instant<typeof params, ChainWorld>
 const { call } = partRegistry.parts
 const { onEvent, onState } = createBeatRules<typeof params, ChainWorld>()
 
+const countServed = ({ requests }: Run['world']): number => requests.served.succeeded
 const countUnserved = ({ requests: { served } }: Run['world']): number => served.failed + served.rejected
 const queueOf = ({ world }: Run): number => world.requests.services.waiting.at(-1)!
 /** The service whose calls the diagram follows. */
@@ -78,13 +79,15 @@ const outcomes: Outcomes<typeof params, ChainWorld, ChainCondition> = {
       'Every call is rejected.',
       'C is idle, because the **deadline check** expects no call to finish in time.',
     ),
-  rejectsLate: (_, run) =>
-    withLosses(
-      run,
-      'Late calls are rejected.',
-      `${run.params.arrivalRate > serviceCapacity(run.params) ? 'C cannot serve every request, so the' : 'The'} ` +
-        '**deadline check** rejects calls with too little time left.',
-    ),
+  // The check rejects some calls so that others succeed, so this gives both totals.
+  rejectsLate: (_, { before, params: values, period, world }) => ({
+    title: 'Late calls are rejected.',
+    text:
+      `${values.arrivalRate > serviceCapacity(values) ? 'C is overloaded, so the' : 'The'} ` +
+      '**deadline check** rejects calls with too little time left. ' +
+      `${formatCount(countServed(world) - countServed(before), 'requests')} succeeded and ` +
+      `${formatNumber(countUnserved(world) - countUnserved(before))} failed ${period}.`,
+  }),
   rejectedByCode: (_, run) =>
     withLosses(run, 'Calls are rejected.', 'The code **rejects** some calls before they start.'),
   failedRequests: (_, run) =>

@@ -51,7 +51,7 @@ const tellServing = (run: Run, decision: string): Wording =>
     text: `${decision}, at ${formatCount(countMessages(run.params, run.params.way), 'messages')}/s.`,
   })
 
-const tellRejections = (run: Run, detail: string): Wording =>
+const tellRejections = (run: Run, detail: string, lead = 'The budget covers the total demand, but'): Wording =>
   withLosses(
     run,
     exceedsBudget(run)
@@ -60,7 +60,7 @@ const tellRejections = (run: Run, detail: string): Wording =>
           text: 'Together, the cells want **more than the database’s budget**.',
           object: 'database',
         }
-      : { title: 'Requests were just rejected.', text: `The budget covers the total demand, but ${detail}.` },
+      : { title: 'Requests were just rejected.', text: `${lead} ${detail}.` },
   )
 
 const tellLeases = (
@@ -91,7 +91,8 @@ const outcomes: Outcomes<typeof params, BudgetWorld, BudgetCondition> = {
   staticQuota: ({ fits }, run) =>
     fits ? withLosses(run, SERVING_WORDING) : tellRejections(run, 'the hotspot **exceeds its static quota**'),
   central: (_, run) => tellServing(run, '**The parent admits each request**'),
-  rejecting: ({ cell }, run) => tellRejections(run, `cell ${cell} **rejected requests** moments ago`),
+  rejecting: ({ cell }, run) =>
+    tellRejections(run, `cell ${cell} **rejected requests** moments ago`, 'Each cell enforces its own quota, so'),
   rejectedCentrally: ({ reached }, run) =>
     tellRejections(
       run,

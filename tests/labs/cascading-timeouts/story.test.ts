@@ -15,3 +15,10 @@ test('Why names the timeout that the work outlasts', () => {
   const { account } = askWhy(openPlay(lab, [], 60_000, { serviceTime: 3000, arrivalRate: 0.5 }))
   expect(account?.join(' ')).toContain('“Call timeout” allowed only 2 s, but C needed 3 s for a call.')
 })
+
+test('while the deadline check rejects calls, the outcome also counts the requests that succeed', async () => {
+  const { beats } = await tellLink('#/cascading-timeouts/play?acts=3000:arrivalRate=15&at=15000')
+  expect(beats.find(({ title }) => title === 'Late calls are rejected.')?.text).toMatch(
+    / [1-9]\d+ requests succeeded and [1-9]\d+ failed since this change\.$/,
+  )
+})
