@@ -21,7 +21,7 @@ export const experiment: Experiment<typeof params> = {
       within: [1, 1.5],
       ends: 0,
       effect: 'restore the consumer’s speed',
-      watch: 'whether the queue drains',
+      watch: 'the queue drain',
       until: ({ growth, lasted, value }) => lasted >= 2000 && value('depth') <= 1 && growth('sent') > 0,
     },
   ],

@@ -23,7 +23,7 @@ export const experiment: Experiment<typeof params> = {
     {
       press: 'fixVersion',
       ends: 0,
-      watch: 'for a release that completes',
+      watch: 'a later release complete',
       event: 'promoted',
       until: ({ growth }) => growth('machine.completes') > 0,
     },

@@ -32,7 +32,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['faults'],
       isComparison: true,
       effect: 'lose 70% of messages',
-      watch: 'for a rumor that misses nodes',
+      watch: 'a rumor miss some nodes',
       event: 'diedOut',
       // About 3% of rumors never leave their source at this loss, and some die beside it.
       // They show nothing of how gossip spreads.

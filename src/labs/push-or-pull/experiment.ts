@@ -9,7 +9,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'way',
       to: 'pull',
       effect: 'put pull beside push',
-      watch: 'both keep their agents in sync',
+      watch: 'push and pull keep agents in sync',
       until: ({ lasted, value }) => lasted >= 2000 && value('wrongPull') === 0,
     },
     {

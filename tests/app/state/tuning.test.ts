@@ -249,7 +249,7 @@ test.each([
   [{ done: 0, isEnding: true }, 'Press **Play** to continue.'],
   [{ done: 1, isEnding: true }, 'Press **Play** to see the conclusion.'],
   [{ done: 0, gesture: { set: 'slowdown', to: 6 }, isShort: true }, 'Not there yet. Set **Consumer slowdown**'],
-  [{ done: 1 }, 'whether the queue drains.'],
+  [{ done: 1 }, 'watch the queue drain.'],
 ] as const)('the hint of a run that is paused at %o says “%s”', (experiment, text) => {
   const paused = { ...session(), playing: false, frame: { ...session().frame!, experiment } }
   expect(describeHint('experiment', lab, paused)).toContain(text)
@@ -387,4 +387,10 @@ test('a design’s hint says that a fault in a paused run needs Play', async () 
   expect(hint()).toContain('Resume it')
   await act(() => seek(5000))
   expect(hint()).toContain('Why?')
+})
+
+test('the hint asks for a value in the unit of its field', async () => {
+  const experiment = { done: 0, gesture: { set: 'delay', to: 2000 } }
+  const asked = { ...session(), frame: { ...session().frame!, experiment } }
+  expect(describeHint('experiment', (await loadLabCore('oscillation'))!, asked)).toContain('about 2,000\u00a0ms')
 })

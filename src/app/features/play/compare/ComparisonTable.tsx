@@ -13,9 +13,7 @@ function namePeriod({ end, from, isSinceSwitch, to }: Period): string {
 
 /** Says what the period's name leaves open: "The other run had not recovered by 01:05.0." */
 function describePeriod({ end, isSinceSwitch, to }: Period, ownLabel: string): string {
-  const restart = isSinceSwitch
-    ? `The totals restart at the change of strategy${end === 'open' ? ', and are those so far' : ''}.`
-    : ''
+  const restart = isSinceSwitch ? `Totals ${end === 'open' ? 'so far, ' : ''}since the change of strategy.` : ''
   if (end === 'open' || end === 'recovered') return restart
   const subject = { own: `${ownLabel} had not`, other: 'The other run had not', both: 'Neither run had' }[end]
   return `${restart} ${subject} recovered by ${formatEventTime(to)}.`.trim()

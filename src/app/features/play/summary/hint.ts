@@ -3,12 +3,13 @@ import { listMainSettings } from '../../../../contract/display/layout.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { ExperimentGesture, ExperimentProgress } from '../../../../contract/experiment.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { getParam, type ParamValues } from '../../../../contract/param.ts'
+import { getParam, type Param, type ParamValue, type ParamValues } from '../../../../contract/param.ts'
 import { listButtons } from '../../../../scenario/play-faults.ts'
 import { isTunable } from '../../../../scenario/scenario.ts'
 import { canTune } from '../../../state/run/tuning.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { type Session, selectGuide } from '../../../state/session/session.ts'
+import { formatFieldUnit, formatFieldValue } from '../../../ui/controls/field-text.ts'
 
 /** The experiment, and then what the hint suggests after it. */
 export type HintStage = 'experiment' | 'without' | 'tune' | 'done'
@@ -68,11 +69,17 @@ export function isGestureInView(lab: AnyLab, session: Session): boolean {
   return [...lab.dials, ...listMainSettings(lab, session.frame.params)].includes(gesture.set)
 }
 
+/** Words a value as its control shows it, so that its number can be typed: "2,000 ms" where the field is in ms. */
+function formatShownValue(param: Param, value: ParamValue): string {
+  const isInMillis = param.kind === 'number' && typeof value === 'number' && formatFieldUnit(param, value) === 'ms'
+  return isInMillis ? `${formatFieldValue(param, value)}\u00a0ms` : formatParamValue(param, value)
+}
+
 /** Asks for a gesture on its own control. */
 function describeGesture(lab: AnyLab, gesture: ExperimentGesture): string {
   if ('press' in gesture) return `Press **${lab.acts[gesture.press]!.label}**`
   const param = getParam(lab, gesture.set)
-  const value = formatParamValue(param, gesture.to)
+  const value = formatShownValue(param, gesture.to)
   if (param.kind === 'switch') return `Turn **${param.label}** ${value}`
   return `Set **${param.label}** to ${param.kind === 'number' && gesture.to !== param.min ? 'about ' : ''}${value}`
 }
@@ -95,7 +102,7 @@ function describeObstacle(lab: AnyLab, gesture: ExperimentGesture, button: strin
   if (button) return `An earlier change may be in the way. Press **${button}**`
   const param = getParam(lab, gesture.set)
   const verb = param.kind === 'switch' ? 'Turn it' : 'Set it to'
-  return `**${param.label}** may be in the way. ${verb} ${formatParamValue(param, gesture.to)}`
+  return `**${param.label}** may be in the way. ${verb} ${formatShownValue(param, gesture.to)}`
 }
 
 function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress, isStacked: boolean): string {
