@@ -128,6 +128,13 @@ test.describe('on a phone', () => {
     expect(errors).toEqual([])
   })
 
+  test('a tap on the lab’s name opens the list of labs, although the name has a term', async ({ page }) => {
+    await openAt(page, '/gossip/play', 500)
+    await page.locator('.play-hint .term').first().waitFor()
+    await page.locator('.switcher-name').tap({ position: { x: 40, y: 22 } })
+    await expect(page.getByRole('option', { name: /^Backpressure/ })).toBeVisible()
+  })
+
   test('Tools leads to the lesson, the tasks and the glossary', async ({ page }) => {
     await openAt(page, '/circuit-breaker/play', 1000)
     for (const [tool, content] of [

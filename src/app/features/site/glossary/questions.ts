@@ -24,7 +24,7 @@ const CLOSE_REACH = 4
 /** In pixels. It spans the gap between a subject and its note, so that the mouse can move onto the note. */
 const HOVER_SLACK = 6
 
-const LABELLED_BUTTONS = '.fault-button, .switcher'
+const LABELLED_BUTTONS = '.fault-button'
 
 function findTouched(event: PointerEvent, target: Element, lab: string, finder: TermFinder): Subject | undefined {
   const nearby = findNearby(event, FINGER_REACH, lab, finder)

@@ -122,13 +122,12 @@ export function findArrowTerm(event: MouseEvent, reach: number, finder: TermFind
 }
 
 /**
- * Finds a term on a fault button or in the lab's title that no sentence or picture in view can explain. Its note offers
- * the button's action. A widely known word never holds up a fault.
+ * Finds a term on a fault button that no sentence or picture in view can explain. Its note offers the button's action.
+ * A widely known word never holds up a fault.
  */
 export function findButtonTerm(event: MouseEvent, reach: number, finder: TermFinder): Subject | undefined {
-  const action = (event.target as Element).closest('[data-play] :is(.main-group .fault-button, .switcher)')
+  const action = (event.target as Element).closest('[data-play] .main-group .fault-button')
   if (!action) return undefined
-  const isTitle = action.matches('.switcher')
   const shown = [...document.querySelectorAll(TEXTS)]
     .flatMap((root) =>
       [...listWords(root, finder)].filter(({ box }) =>
@@ -137,10 +136,10 @@ export function findButtonTerm(event: MouseEvent, reach: number, finder: TermFin
     )
     .map(({ term }) => term)
   const words = [...listWords(action, finder)].filter(
-    ({ isBasic, isUnmarked, term }) => (isTitle || !(isBasic || isUnmarked)) && !shown.includes(term),
+    ({ isBasic, isUnmarked, term }) => !isBasic && !isUnmarked && !shown.includes(term),
   )
   const word = findNearest(words, event, reach)
-  return word && { ...word, action, actionLabel: isTitle ? 'Switch lab' : action.textContent }
+  return word && { ...word, action, actionLabel: action.textContent }
 }
 
 /** A finger cannot hover, so a tap asks about a picture's handle or unlabelled button, as it does about a word. */
