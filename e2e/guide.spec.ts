@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { testOnFirstVisit as test } from './fixtures.ts'
 import { findCutParts, findPoorTargets, measureControls } from './in-view.ts'
 import { runFor, runUntil } from './lockstep.ts'
-import { button, clockOf, collectErrors, expectAccessible, openLab, openTool, runPast } from './page.ts'
+import { button, clockOf, collectErrors, expectAccessible, openLab, openTool, runPast, showFigure } from './page.ts'
 import { TOUCH_PHONE } from './windows.ts'
 
 const guideOf = (page: Page) => page.getByRole('region', { name: 'Guide' })
@@ -45,7 +45,7 @@ test('the keyboard follows the breaker’s experiment to its answer, and each st
   await expect(page.locator('.play-hint')).toContainText('1 of 2')
   await expect(button(page, 'Restore backend')).toHaveAttribute('data-marked')
   await expectAccessible(page)
-  await page.keyboard.press('Shift+Tab')
+  await expect(button(page, 'Do it')).toBeFocused()
   await page.keyboard.press('Enter')
   await expectStop(page, 'half-open')
 
@@ -96,6 +96,10 @@ test.describe('on a phone', () => {
       if (await guideOf(page).getByRole('heading').isVisible()) break
       await guideOf(page).locator('.primary').tap()
     }
+    await button(page, 'Breaking points').tap()
+    await expect(guideOf(page)).toBeHidden()
+    await expect(button(page, 'Show it break').first()).toBeInViewport({ ratio: 1 })
+    await showFigure(page, 'Overview')
     await button(page, 'Open lesson').tap()
     await expect(page.locator('[data-step-screen]')).toBeVisible()
   })

@@ -34,7 +34,8 @@ export default function GuideBar({ lab }: { readonly lab: AnyLab }) {
   const action = useSession(selectStepAction)
   const root = useRef<HTMLElement>(null)
   const continueButton = useRef<HTMLButtonElement>(null)
-  useStopKeyboard(root, continueButton, stop)
+  const stepButton = useRef<HTMLButtonElement>(null)
+  useStopKeyboard(root, continueButton, stepButton, stop)
   const count = place && !request && !answer ? `${place.index + 1} of ${place.count}` : undefined
   const sentence = answer ?? stop?.beat?.text
   const spoken = [answer && lab.question, sentence, request, count && `Stop ${count}.`]
@@ -60,6 +61,7 @@ export default function GuideBar({ lab }: { readonly lab: AnyLab }) {
         {answer && <AnswerButtons lab={lab} />}
         {request && (
           <button
+            ref={stepButton}
             type="button"
             className="button primary"
             aria-describedby="guide-next"

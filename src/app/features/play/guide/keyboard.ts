@@ -40,19 +40,22 @@ function continueOnEscape({ defaultPrevented, key }: KeyboardEvent): void {
 
 /**
  * Moves the focus to Continue at a stop, because Space or Enter would otherwise press the fault's button again.
+ * If the stop offers the next step, a keyboard user gets that button, since the step's control is many tab stops away.
  * Escape continues from anywhere. When the bar goes, the stage takes the focus, where Space only pauses.
  */
 export function useStopKeyboard(
   bar: RefObject<HTMLElement | null>,
-  button: RefObject<HTMLElement | null>,
+  continueButton: RefObject<HTMLElement | null>,
+  stepButton: RefObject<HTMLElement | null>,
   stop: Stop | undefined,
 ): void {
   useEffect(() => {
     if (!stop) return undefined
-    if (canTakeFocus()) button.current?.focus({ preventScroll: true })
+    const button = (isUsingKeys && stepButton.current) || continueButton.current
+    if (document.activeElement === continueButton.current || canTakeFocus()) button?.focus({ preventScroll: true })
     addEventListener('keydown', continueOnEscape)
     return () => removeEventListener('keydown', continueOnEscape)
-  }, [button, stop])
+  }, [continueButton, stepButton, stop])
   useLayoutEffect(() => {
     const element = bar.current
     return () => {

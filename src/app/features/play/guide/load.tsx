@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { type PhoneFigure, usePanels } from '../../../state/page/panels.ts'
 import { holdPlaybackWhile } from '../../../state/run/simulation-connection.ts'
 import { type Session, selectGuide, useSession } from '../../../state/session/session.ts'
 import { hasStops, usePreferences } from '../../../state/storage/preferences.ts'
@@ -10,9 +11,18 @@ import { loadModule } from '../../../ui/module-loading.ts'
 export const GuideBar = lazyComponent('The guide', () => import('./GuideBar.tsx'))
 
 /** The bar stays from an action's first stop to its last, so that Continue keeps its place and the focus. */
-export function selectShowsGuide(session: Session): boolean {
+function selectShowsGuide(session: Session): boolean {
   const guide = selectGuide(session)
   return guide?.place !== undefined && (guide.stop !== undefined || session.playing)
+}
+
+/** On a phone, the answer gives its room to the breaking points that it has opened, and returns with the picture. */
+export function useShowsGuide(figure: PhoneFigure | undefined): boolean {
+  const hasBreakingPoints = usePanels((panels) => panels.showsBreakingPoints) && figure === 'results'
+  return useSession((session) => {
+    const stop = selectGuide(session)?.stop
+    return selectShowsGuide(session) && !(hasBreakingPoints && stop && !stop.beat)
+  })
 }
 
 /** Runs the guide while a lab's Play tab is shown. If its code cannot be loaded, the run plays without stops. */

@@ -14,7 +14,7 @@ import type { Layout } from '../../../ui/layout.ts'
 import { ScrollPane } from '../../../ui/ScrollPane.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
 import { usePinned } from '../../../ui/use-pinned.ts'
-import { GuideBar, selectShowsGuide } from '../guide/load.tsx'
+import { GuideBar, useShowsGuide } from '../guide/load.tsx'
 import { WhyButton } from '../inspect/WhyButton.tsx'
 import { SharedCaption } from '../summary/Headline.tsx'
 import { WalkthroughBar, WalkthroughButton } from '../walkthrough/WalkthroughButton.tsx'
@@ -59,7 +59,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       {lab.play && layout !== 'phone' && <WalkthroughButton />}
     </CaptionBar>
   )
-  const footer = useSession(selectShowsGuide) ? <GuideBar lab={lab} /> : caption
+  const footer = useShowsGuide(figure) ? <GuideBar lab={lab} /> : caption
   const view = { lab, tab, natural, figure }
   useViewData(lab, tab)
   return (
