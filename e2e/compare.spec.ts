@@ -65,6 +65,19 @@ test('after an incident, a comparison opens at the difference with one verdict a
 test.describe('on a phone', () => {
   test.use(TOUCH_PHONE)
 
+  test('a comparison opens on the run without the mechanism, or else on your own', async ({ page }) => {
+    await openAt(page, '/circuit-breaker/play?acts=5000:kill;9000:heal', 20_000)
+    await page.getByRole('switch', { name: 'Without the breaker' }).tap()
+    const pictures = page.locator('.without-picture')
+    await expect(pictures.last()).toBeInViewport({ ratio: 0.95 })
+    await button(page, 'Other run: Without the breaker').tap()
+    await page
+      .getByRole('menu')
+      .getByText(/^With .* settings$/)
+      .tap()
+    await expect(pictures.first()).toBeInViewport({ ratio: 0.95 })
+  })
+
   test('a received run stops after its incident, and a reply needs no scrolling', async ({ page }) => {
     const errors = collectErrors(page)
     const outage = 'openWait=15000&acts=2000:kill;6000:heal&at=20000&speed=2&playing=true'
@@ -74,7 +87,10 @@ test.describe('on a phone', () => {
     await runUntil(page, button(page, 'Play'))
     const slider = page.getByRole('slider', { name: 'Recovery timeout' })
     await expect(slider).toBeInViewport({ ratio: 1 })
+    const { y } = (await slider.boundingBox())!
     await slider.tap({ position: { x: 40, y: 22 } })
+    await expect(button(page, 'Compare your change')).toBeVisible()
+    expect((await slider.boundingBox())!.y, 'the slider stays under the finger').toBe(y)
     await button(page, 'Compare your change').tap()
     await expect(page.locator('.without-account')).toContainText(
       /^With recovery timeout at .* calls succeeded instead of/,

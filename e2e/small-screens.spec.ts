@@ -113,7 +113,7 @@ test.describe('on a phone', () => {
     await expectWhole(diagram, '.without-account')
     await expect(page.locator(diagram)).toHaveAttribute('viewBox', viewBox!)
     await showFigure(page, 'Overview')
-    await expectWhole('.without-picture:first-child', '.comparison-table', '.without-account')
+    await expectWhole('.without-picture:last-child', '.comparison-table', '.without-account')
     await showFigure(page, 'Diagram')
     await page.locator('.overview-diagram .d-label', { hasText: 'succeed' }).tap()
     await expect(page.locator('.term-note strong')).toHaveText('probe')

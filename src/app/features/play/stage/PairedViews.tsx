@@ -1,5 +1,5 @@
 import './without.css'
-import { useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -86,6 +86,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
   // A phone, and a view without pictures, may not show the other run's title.
   const isMenuInTitle = hasMenu && hasPictures && !figure && arrangement !== 'diagram'
   const picture = { lab, tab, usual }
+  const pictures = useOpeningPicture(hasMenu && figure === 'picture')
   return (
     <div
       ref={root}
@@ -97,7 +98,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
       <div ref={figures} className="paired-figures" data-arrangement={arrangement}>
         <ShowsTotalsContext value={false}>
           {hasPictures ? (
-            <div className="without-pictures" data-wraps={wraps} data-long-titles={hasLongTitles}>
+            <div ref={pictures} className="without-pictures" data-wraps={wraps} data-long-titles={hasLongTitles}>
               <Pair
                 own={<Picture {...picture} />}
                 other={<Picture {...picture} menu={isMenuInTitle && <OtherRunMenu lab={lab} />} />}
@@ -127,6 +128,16 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
       {!isInWalkthrough && <Footer lab={lab} isShort={isShort} caption={caption} />}
     </div>
   )
+}
+
+/** Where only one picture fits, "Without the breaker" opens on the run that it names. Returns a ref for their row. */
+function useOpeningPicture(isSwiped: boolean): React.RefObject<HTMLDivElement | null> {
+  const row = useRef<HTMLDivElement>(null)
+  const isWithout = useSession(({ comparison }) => comparison.kind === 'without')
+  useEffect(() => {
+    if (isSwiped) row.current?.scrollTo({ left: isWithout ? row.current.scrollWidth : 0 })
+  }, [isSwiped, isWithout])
+  return row
 }
 
 /** The verdict, with its buttons and the downside. It takes the caption's place. */

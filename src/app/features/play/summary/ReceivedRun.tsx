@@ -82,7 +82,8 @@ export function ReceivedRun({ lab, message, scenario, versus }: Received & { rea
       <div className="play-hint">
         {message && <h3 className="received-message">{`“${message}”`}</h3>}
         <p id="play-hint-text" className="received-summary" data-loading={!beats || undefined}>
-          <Explained text={message && !versus ? `${summary} To reply: change a setting, and compare.` : summary} />
+          <Explained text={summary} />
+          {message && !versus && <span className="received-reply"> To reply: change a setting, and compare.</span>}
         </p>
         <h3 className="headline">
           <Explained text={lab.play?.experiment?.purpose ?? lab.question} />
