@@ -3,7 +3,7 @@ import { lesson } from '../src/labs/circuit-breaker/course/steps.ts'
 import { test } from './fixtures.ts'
 import { findButtonsUnderCue, findCoveredNames, findCutChoices, findCutParts, findPoorTargets } from './in-view.ts'
 import { runFor, runUntil } from './lockstep.ts'
-import { button, collectErrors, findViolations, openAt, openTool, showFigure } from './page.ts'
+import { button, collectErrors, findViolations, openAt, openTool, openView, showFigure } from './page.ts'
 import { LANDSCAPE, PHONE, TOUCH_PHONE } from './windows.ts'
 
 const noteOf = (page: Page): Locator => page.locator('.term-note')
@@ -133,6 +133,15 @@ test.describe('on a phone', () => {
     await page.locator('.play-hint .term').first().waitFor()
     await page.locator('.switcher-name').tap({ position: { x: 40, y: 22 } })
     await expect(page.getByRole('option', { name: /^Backpressure/ })).toBeVisible()
+  })
+
+  test('More leads to the breaking points, which have a tab while they are open', async ({ page }) => {
+    await openAt(page, '/circuit-breaker/play', 1000)
+    const tab = page.getByRole('tab', { name: 'Breaking points' })
+    await expect(tab).toHaveCount(0)
+    await openView(page, 'Breaking points')
+    await expect(tab).toHaveAttribute('aria-selected', 'true')
+    await expect(button(page, 'Show it break').first()).toBeVisible()
   })
 
   test('Tools leads to the lesson, the tasks and the glossary', async ({ page }) => {

@@ -31,10 +31,14 @@ export function FigureTabs({ lab, tab, views, figure }: FigureTabsProps) {
     if (other !== undefined) usePanels.setState({ figure: undefined })
   }, [other])
   const parts = listFigureParts(lab, overview)
+  const selected = figure === 'results' ? results.tab : other === undefined ? figure : OTHER + other
+  // The row has no room for Breaking points, so it is in the menu and has a tab only while it is open.
+  const inMenu = results.tabs.filter(({ key }) => key === 'breaking-points')
+  const inRow = results.tabs.filter((each) => each.key === selected || !inMenu.includes(each))
   const tabs = [
     ...parts,
     ...views.filter(({ key }) => key !== overview.key).map(({ key, label }) => ({ key: OTHER + key, label })),
-    ...results.tabs.map((each) => ({ ...each, panel: 'results' })),
+    ...inRow.map((each) => ({ ...each, panel: 'results' })),
   ]
   const select = (key: string): void => {
     const result = results.tabs.find((each) => each.key === key)
@@ -46,12 +50,21 @@ export function FigureTabs({ lab, tab, views, figure }: FigureTabsProps) {
     openTab(lab, part ? overview.key : key.slice(OTHER.length))
     showFigure(part?.key ?? 'diagram')
   }
-  const selected = figure === 'results' ? results.tab : other === undefined ? figure : OTHER + other
   return (
     <>
       <Tabs label="Views" panel="view" tabs={tabs} selected={selected} onSelect={select} />
       {!workbenchOf(lab).listsAllViews && (
-        <MoreViewsMenu lab={lab} tabs={[overview]} onOpen={() => showFigure('diagram')} />
+        <MoreViewsMenu
+          lab={lab}
+          tabs={[overview]}
+          results={inMenu.map(({ key, label }) => ({
+            key,
+            label,
+            checked: key === selected,
+            onSelect: () => select(key),
+          }))}
+          onOpen={() => showFigure('diagram')}
+        />
       )}
     </>
   )

@@ -14,7 +14,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { setPreferences, usePreferences } from '../../../state/storage/preferences.ts'
 import { setFullScreen } from '../../../ui/full-screen.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
-import { Menu } from '../../../ui/Menu.tsx'
+import { Menu, type MenuItem } from '../../../ui/Menu.tsx'
 import { describeActivation, openView } from './open-view.ts'
 
 const DiagramKey = lazyComponent('The diagram key', () => import('../../../diagram/DiagramKey.tsx'))
@@ -24,17 +24,19 @@ interface MoreViewsProps {
   readonly lab: AnyLab
   /** The views that have a tab beside the menu. A slide has no tabs, and its button is only an icon. */
   readonly tabs?: readonly ViewTab[]
+  /** The results that a phone has no tab for. They come before the views. */
+  readonly results?: readonly MenuItem[]
   readonly onOpen?: () => void
 }
 
 /** Lists the views that have no tab. One that only repeats the Overview's diagram is left to links. */
-export function MoreViewsMenu({ lab, tabs, onOpen }: MoreViewsProps) {
+export function MoreViewsMenu({ lab, tabs, results = [], onOpen }: MoreViewsProps) {
   const selected = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
   const incident = useSession(({ frame }) => findIncidentDiagram(frame?.highlight))
   const isListed = (view: ViewTab): boolean =>
     !tabs?.some(({ key }) => key === view.key) && !(params && !incident && repeatsOverview(lab, view, params))
-  const items = listViewTabs(lab)
+  const views = listViewTabs(lab)
     .filter(isListed)
     .map((view) => {
       const { key, label } = view
@@ -53,6 +55,7 @@ export function MoreViewsMenu({ lab, tabs, onOpen }: MoreViewsProps) {
         },
       }
     })
+  const items = [...results, ...views]
   const icon = <ChevronDown size={16} strokeWidth={1.75} aria-hidden />
   if (!tabs) return <Menu label="All views" className="icon-button" align="end" button={icon} items={items} />
   return <Menu label="More views" className="button plain more-views" button={<>More {icon}</>} items={items} />
