@@ -52,6 +52,16 @@ test('Show it break compares the breaking run with one that holds, and Undo retu
   expect(errors).toEqual([])
 })
 
+test('a trial whose totals are no worse says what broke, until it is compared with another run', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play', 1000)
+  await openTab(page, 'Breaking points')
+  await limit(page, 'How low may the traffic be?').getByRole('button', { name: 'Show it break' }).click()
+  const verdict = page.getByRole('region', { name: 'Verdict' })
+  await expect(verdict).toContainText('In your run, the breaker does not open in an outage of 5 min.')
+  await page.getByRole('switch', { name: 'Without the breaker' }).click()
+  await expect(verdict).not.toContainText('In your run')
+})
+
 test('the breaking points follow a setting, beside their earlier values', async ({ page }) => {
   await openAt(page, '/health-checks/play?readyReads=none&livePeriod=10000&liveFall=3', 1000)
   await openTab(page, 'Breaking points')

@@ -4,11 +4,13 @@ import { startRun } from '../../src/experiment/condition.ts'
 import { createRunState } from '../../src/experiment/run-state.ts'
 import { labsWithBreakingPoints } from '../../src/labs/breaking-point-catalog.ts'
 import { labIds } from '../../src/labs/catalog.ts'
+import { loadComparison } from '../../src/labs/comparison-catalog.ts'
 import { assumeMissingValues } from '../../src/scenario/breaking-points/assumptions.ts'
 import { findFailingValue, shareTestedValue } from '../../src/scenario/breaking-points/result.ts'
 import { resolveOtherRun } from '../../src/scenario/other-run.ts'
 import { withDesign, withSettings } from '../../src/scenario/scenario.ts'
 import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
+import { compareAt } from '../contract/comparison.ts'
 import { countConfirming, loadPlay, readExamples, searchAll, searchValues, widthOf } from './search.ts'
 
 const EXERCISES = 7
@@ -116,4 +118,20 @@ test('a breaker that never opens at this load is not said to withstand errors', 
     reason: 'At this load, the breaker stays closed even if every call fails.',
     holds: null,
   })
+})
+
+test('the comparison of a slow start lasts until the probes have killed the pod', async () => {
+  const loaded = await loadPlay('health-checks', { livePeriod: 10_000, liveFall: 3 })
+  const { breaks } = searchValues(loaded, 'slowStart')
+  const declared = await loadComparison('health-checks')
+  const { period, verdict } = compareAt(loaded.lab, declared, breaks.scenario, breaks.other, breaks.time)
+  expect(period.end).toBe('own')
+  expect(verdict.text).toContain('told to restart instead of 0')
+})
+
+test('a backend on which every call fails is not called a working one', async () => {
+  const { declared, scenario } = await loadPlay('circuit-breaker')
+  const point = declared.points.find(({ key }) => key === 'scatteredErrors')
+  expect(point.trial(scenario.params, 0.5, 0).failureText).toContain('working backend')
+  expect(point.trial(scenario.params, 1, 0).failureText).not.toContain('working backend')
 })

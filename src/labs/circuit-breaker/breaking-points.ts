@@ -62,14 +62,15 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       settings: tripSettings,
       circumstances: ['arrivalRate'],
       range: () => [0.0001, 1],
-      trial(values) {
+      trial(values, errorRate) {
         const period = periodOf(values, periodWith(3000, values.arrivalRate))
+        const backend = errorRate < 1 ? ' on a working backend' : ''
         return {
           // The question is about errors that the breaker counts, whichever those are.
           set: { countsConnectionErrors: true },
           until: period,
           failure: [{ probe: 'opens', atLeast: 1 }],
-          failureText: `the breaker opens on a working backend within ${formatDuration(period)}`,
+          failureText: `the breaker opens${backend} within ${formatDuration(period)}`,
         }
       },
     },

@@ -1,4 +1,5 @@
 import { defineWithout, successFigures } from '../../contract/without.ts'
+import { isRunning } from '../../engines/health/container.ts'
 import { getMaxDetectionTime, measureHungTime } from './model/rotation.ts'
 import { type HealthWorld, NOT_FAULTY } from './model/world.ts'
 import type { params } from './params/index.ts'
@@ -9,6 +10,9 @@ export const without = defineWithout<typeof params, HealthWorld>({
   set: { readyReads: 'none', liveReads: 'none', startupProbe: false, rotationBy: 'readiness', outliers: false },
   hint: ({ hungShare }, { replicas }) =>
     hungShare === 0 && replicas.every(({ fault }) => fault === NOT_FAULTY) ? 'Hang a process.' : '',
+  // A probe can kill a pod until it has started, however calm the others keep the service meanwhile.
+  hasLatentFault: ({ replicas }, now) =>
+    replicas.some(({ bootedAt, container }) => now < bootedAt || !isRunning(container)),
   gains: {
     ...successFigures<typeof params, HealthWorld>({
       noun: 'Requests',

@@ -9,17 +9,17 @@ import { openSession, pushUndoStep, undo } from './run.ts'
 const CHANGE = 'showing the breaking point'
 
 /** Opens a trial at its failure, beside the one that holds. One Undo returns to the user's run, also from a second trial. */
-export function showLimit(failing: FailingValue, about: Omit<ShownLimit, 'trial'>): void {
+export function showLimit(failing: FailingValue, about: Omit<ShownLimit, 'comparison' | 'trial'>): void {
   const session = useSession.getState()
   const run = takeSnapshot()
   if (!session.lab || !run) return
   if (!selectShownLimit(session)) pushUndoStep(CHANGE, { separate: true, isReplaced: true })
   const { position, scenario, ...study } = shareTestedValue(failing)
-  useShownLimit.setState({ shown: { ...about, trial: scenario } })
+  const comparison = readComparison(study)
+  useShownLimit.setState({ shown: { ...about, comparison, trial: scenario } })
   showResultsTab('charts')
   showFigure('picture')
   const { preset, speed } = run
-  const comparison = readComparison(study)
   void openSession({ lab: session.lab, scenario, position, comparison, preset, speed, view: '', play: false })
 }
 

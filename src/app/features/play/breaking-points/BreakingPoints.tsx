@@ -43,7 +43,8 @@ function Limit(props: LimitProps) {
   const id = useId()
   const show = (): void => {
     const own = getOwnRun()
-    if (own && failing && !isOutdated) showLimit(failing, { question: text.title, verdict: text.verdict, own, assumed })
+    if (own && failing && !isOutdated)
+      showLimit(failing, { question: text.title, verdict: text.verdict, failure: result.failure, own, assumed })
   }
   return (
     <li className="limit" data-outdated={isOutdated || undefined}>

@@ -1,16 +1,28 @@
 import '../../../state/run/comparison-run.ts'
 import { useState } from 'react'
+import { selectShownLimit } from '../../../state/page/shown-limit.ts'
 import { useComparison } from '../../../state/session/other-run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { type Session, useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
 import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 
 const WAITING = 'Comparing the two runs'
 
+/** Selects what goes wrong in a breaking point's trial, while that is compared with the run that holds. */
+function selectTrialFailure(session: Session): string | undefined {
+  const limit = selectShownLimit(session)
+  return limit?.comparison === session.comparison ? limit.failure : undefined
+}
+
 /** Screen readers hear the sentence at a pause. Its figures change during playback, so then they hear each new verdict. */
 export function ComparisonSentence() {
   const kind = useComparison(({ result }) => result?.verdict.kind)
-  const text = useComparison(({ failure, result }) => failure ?? result?.verdict.text)
+  const trialFailure = useSession(selectTrialFailure)
+  const text = useComparison(({ failure, result }) => {
+    // A run that breaks can have the better totals, as when less traffic means fewer timeouts.
+    const hidesFailure = trialFailure !== undefined && result && result.verdict.kind !== 'worse'
+    return failure ?? (hidesFailure ? `In your run, ${trialFailure}.` : result?.verdict.text)
+  })
   const isPending = useComparison((state) => state.isPending !== false && !state.failure)
   const share = useComparison((state) => state.share)
   const playing = useSession((state) => state.playing)
