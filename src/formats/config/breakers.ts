@@ -1,8 +1,9 @@
 import type { Millis } from '../../base/units.ts'
+import type { Construction } from '../syntax/javascript.ts'
 import { SourceCode } from '../syntax/program.ts'
 import { FieldReader, itemsOf, scalarText } from '../syntax/source.ts'
 import { type Config, type ConfigEntry, noticeIf, type Optional } from './config.ts'
-import { findInstances, readOptions } from './constructions.ts'
+import { findInstances, hasOpossumOptions, readOptions } from './constructions.ts'
 import { readResilience4jModule, readSpringSettings } from './spring.ts'
 
 /** Importable circuit breaker settings. Rates and jitter are ratios from 0 to 1. */
@@ -153,10 +154,20 @@ function polly(program: SourceCode): readonly ImportedBreaker[] {
   return [{ name: 'Polly', library: 'polly', settings, notices }]
 }
 
+/** Without an instance, finds the factory of older versions by its usual name: `circuitBreaker(action, options)`. */
+function findOpossumBreakers(config: Config, program: SourceCode): readonly Construction[] {
+  const instances = findInstances(config, /(Breaker|^opossum)$/i, 'opossum')
+  if (instances.length > 0 || !hasOpossumOptions(program.text)) return instances
+  return (config.constructions ?? []).filter(
+    ({ args, classNames: [name = ''], module }) =>
+      module === undefined && args.length === 2 && /^(circuitBreaker|opossum)$/i.test(name),
+  )
+}
+
 function opossum(config: Config, program: SourceCode): readonly ImportedBreaker[] {
   if (!/opossum|errorThresholdPercentage|rollingCountTimeout|resetTimeout/.test(program.text)) return []
   const withFallback = new Set([...program.text.matchAll(/([\w$]{0,60})\s?\.fallback\(/g)].map(([, holder]) => holder))
-  const breakers = findInstances(config, /(Breaker|^opossum)$/i, 'opossum')
+  const breakers = findOpossumBreakers(config, program)
   return breakers.map((breaker) => {
     const source = readOptions(breaker, 1, 'opossum')
     const threshold = source.number('errorThresholdPercentage')

@@ -7,10 +7,14 @@ const LIBRARY = /opossum|redlock|rate-limiter-flexible|\bnew\s+[\w.]{0,60}(Break
 /** Matches the option that sizes a Node.js stream, which is passed to functions as well as constructors. */
 export const STREAM_OPTION = /\b(?:h|writableH|readableH)ighWaterMark\b["']? *[:,}]/
 
+/** Whether a text sets options that only opossum has together, which identifies it in a snippet without its import. */
+export const hasOpossumOptions = (text: string): boolean =>
+  /\berrorThresholdPercentage\b/.test(text) && /\b(?:resetTimeout|rollingCountTimeout)\b/.test(text)
+
 /** Parses JavaScript or TypeScript. The parser is loaded only for text that mentions a supported library. */
 export async function parseConstructions(text: string): Promise<readonly Construction[]> {
   // Older versions of opossum export a factory function instead of a class.
-  const needsCalls = STREAM_OPTION.test(text) || /["']opossum["']/.test(text)
+  const needsCalls = STREAM_OPTION.test(text) || /["']opossum["']/.test(text) || hasOpossumOptions(text)
   if (!needsCalls && !(LIBRARY.test(text) && /\bnew\s/.test(text))) return []
   return (await import('../syntax/javascript.ts')).findConstructions(text, needsCalls)
 }

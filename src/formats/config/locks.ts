@@ -167,15 +167,32 @@ const MIN_EXTENSION_DELAY: Millis = 100
 
 /** One call of `using`, `acquire` or `lock`. */
 interface RedlockCall {
+  readonly receiver: string | undefined
   readonly method: string
   readonly args: readonly string[]
 }
 
+function readRedlockOptions(instance: Construction | undefined, program: SourceCode): FieldReader {
+  if (instance) return readOptions(instance, 1, 'Redlock')
+  const source = program.source('Redlock', {})
+  source.notices.push(
+    'The text has no Redlock constructor, so several Redis nodes and the default options were assumed.',
+  )
+  return source
+}
+
+const hasOneClient = (instance: Construction | undefined): boolean =>
+  /^\[[\w.]+\]$/.test((instance?.args[0] ?? '').replace(/^\[\.\.\./, ''))
+
 /** `using` extends a lock when less than the threshold is left. A call's settings override those of the instance. */
-function redlock(instance: Construction, program: SourceCode, call?: RedlockCall): ImportedLock | ReadFailure {
+function redlock(
+  instance: Construction | undefined,
+  program: SourceCode,
+  call?: RedlockCall,
+): ImportedLock | ReadFailure {
   const [resources = '', duration, overrides, routine] = call?.args ?? []
   const extendsLock = call?.method === 'using'
-  const source = readOptions(instance, 1, 'Redlock').withDefaults(redlockDefaults)
+  const source = readRedlockOptions(instance, program).withDefaults(redlockDefaults)
   if (overrides && (extendsLock ? routine : call?.method === 'acquire'))
     source.overrideWith(program.objectLiteral('Redlock', overrides))
   const lock = program.source('lock', { duration })
@@ -192,11 +209,11 @@ function redlock(instance: Construction, program: SourceCode, call?: RedlockCall
       failed: `Redlock rejects a duration of ${ttl} ms: it must exceed automaticExtensionThreshold (${threshold} ms) by 100 ms.`,
       near: ['.using('],
     }
-  const single = /^\[[\w.]+\]$/.test((instance.args[0] ?? '').replace(/^\[\.\.\./, ''))
+  const single = hasOneClient(instance)
   const hasDelay = delay !== undefined && jitter !== undefined
   return {
     name: 'Redlock',
-    aliases: [instance.variable, literalIn(resources)],
+    aliases: [instance?.variable, literalIn(resources)],
     settings: {
       service: single ? 'single' : 'quorum',
       ttl,
@@ -218,11 +235,8 @@ function redlock(instance: Construction, program: SourceCode, call?: RedlockCall
   }
 }
 
-/** Returns an entry for each lock that a node-redlock instance takes. With several instances, a call names its own. */
-function redlocks(config: Config, program: SourceCode): readonly (ImportedLock | ReadFailure)[] {
-  const instances = findInstances(config, /^Redlock$/).slice(0, MAX_LOCKS)
-  if (instances.length === 0) return []
-  const calls = [...program.text.matchAll(/(?<![\w$])(?:([\w$]+)\s*\.)?(using|acquire|lock)\s*\(/g)]
+const findRedlockCalls = (program: SourceCode): readonly RedlockCall[] =>
+  [...program.text.matchAll(/(?<![\w$])(?:([\w$]+)\s*\.)?(using|acquire|lock)\s*\(/g)]
     .slice(0, MAX_LOCKS)
     .map(({ 0: all, 1: receiver, 2: method = '', index }) => ({
       receiver,
@@ -230,6 +244,20 @@ function redlocks(config: Config, program: SourceCode): readonly (ImportedLock |
       args: program.argumentsAt(index + all.length),
     }))
     .filter(({ args }) => args[1])
+
+/** Reads a snippet that leaves out its instance: `redlock.acquire(['a'], 1000)`. */
+const redlocksWithoutInstance = (program: SourceCode): readonly (ImportedLock | ReadFailure)[] =>
+  program.text.includes('redlock')
+    ? findRedlockCalls(program)
+        .filter(({ args: [resources], receiver }) => receiver === 'redlock' && resources?.startsWith('['))
+        .map((call) => redlock(undefined, program, call))
+    : []
+
+/** Returns an entry for each lock that a node-redlock instance takes. With several instances, a call names its own. */
+function redlocks(config: Config, program: SourceCode): readonly (ImportedLock | ReadFailure)[] {
+  const instances = findInstances(config, /^Redlock$/).slice(0, MAX_LOCKS)
+  if (instances.length === 0) return []
+  const calls = findRedlockCalls(program)
   return instances.flatMap((instance) => {
     const named = calls.filter(({ receiver }) => receiver !== undefined && receiver === instance.variable)
     const own = named.length > 0 || instances.length > 1 ? named : calls
@@ -283,5 +311,11 @@ function redis(program: SourceCode): readonly ImportedLock[] {
 /** Finds all Kubernetes leader elections and all etcd, Redlock and Redis locks. */
 export function findLocks(config: Config): readonly (ImportedLock | ReadFailure)[] {
   const program = new SourceCode(config.text)
-  return [...elections(config, program), ...etcd(config, program), ...redlocks(config, program), ...redis(program)]
+  const locks = [
+    ...elections(config, program),
+    ...etcd(config, program),
+    ...redlocks(config, program),
+    ...redis(program),
+  ]
+  return locks.length > 0 ? locks : redlocksWithoutInstance(program)
 }
