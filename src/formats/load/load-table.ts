@@ -6,6 +6,7 @@ import { findLabelColumns } from './label-columns.ts'
 import { selectLoadColumns } from './load-columns.ts'
 import { parseRequestTable } from './load-log.ts'
 import { inferQuantity, statedTimeUnit } from './quantity-name.ts'
+import { isRunColumn } from './repeated-runs.ts'
 import {
   type Column,
   describeLeftOut,
@@ -149,6 +150,13 @@ export function extractSeries(table: Table, separator: string, wanted?: string):
   return 'failed' in read && line ? { ...read, failed: `${line.replace('line', 'Line')}: ${read.failed}` } : read
 }
 
+const describeUnitlessTimes = (name: string): string =>
+  isRunColumn(name)
+    ? `The table has no time column, so the run numbers in ${quoteNames([name])} were treated as seconds. ` +
+      'The result is probably not your load. Add a column “time (s)” that says when each rate was measured.'
+    : `${quoteNames([name]) || 'The time column'} was treated as seconds, because no unit is given. ` +
+      'For another unit, name the column “minutes” or “time (ms)”.'
+
 function seriesIn(table: Table, separator: string, wanted: string | undefined): RecordedSeries | ImportFailure {
   if (table.rows.length === 0) return { failed: 'The table has a header but no data rows.' }
   const columns = columnsOf(table)
@@ -174,11 +182,7 @@ function seriesIn(table: Table, separator: string, wanted: string | undefined): 
   const errors: string[] = []
   const notices = [...(table.notices ?? []), ...times.notices]
   const timeName = times.columns[0]?.name ?? ''
-  if (times.unitless && statedTimeUnit(timeName) === undefined)
-    notices.push(
-      `${quoteNames([timeName]) || 'The time column'} was treated as seconds, because no unit is given. ` +
-        'For another unit, name the column “minutes” or “time (ms)”.',
-    )
+  if (times.unitless && statedTimeUnit(timeName) === undefined) notices.push(describeUnitlessTimes(timeName))
   const leftOut = rest.filter(({ cells }) => cells.some(looksNumeric) && !requests.some((used) => used.cells === cells))
   if (leftOut.length > 0)
     notices.push(

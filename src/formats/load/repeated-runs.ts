@@ -37,9 +37,12 @@ const toWords = (name: string): string =>
     .replace(/[^a-z]+/g, ' ')
     .trim()
 
+/** Whether a column's name says that it tells repeated runs apart, as `run_id` does. */
+export const isRunColumn = (column: string): boolean => RUN_COLUMN.test(toWords(column))
+
 function listLabels({ labels = [], name }: Series): readonly Label[] {
   const [found, column, number, text] = RUN_IN_NAME.exec(name.slice(0, MAX_NAME_LENGTH)) ?? []
-  if (!found || !column || labels.some((label) => RUN_COLUMN.test(toWords(label.column)))) return labels
+  if (!found || !column || labels.some((label) => isRunColumn(label.column))) return labels
   const rest = name.replace(found, '').replace(/^[\s_-]+|[\s_-]+$/g, '')
   return [...labels, { column, value: number ?? text ?? '', rest }]
 }
@@ -62,7 +65,7 @@ function listDivisions(series: readonly Series[]): readonly Division[] {
     .filter(({ labels, values }) => labels.size === series.length && values.length > 1)
 }
 
-const namesRuns = ({ column }: Division): boolean => RUN_COLUMN.test(toWords(column))
+const namesRuns = ({ column }: Division): boolean => isRunColumn(column)
 
 const namesParts = ({ column, values }: Division): boolean =>
   PART_COLUMN.test(toWords(column)) || values.every((value) => PART_VALUES.some((pattern) => pattern.test(value)))

@@ -137,3 +137,8 @@ test('a doubtful column within runs is asked about, and the answer keeps the fir
   expect(read(text)).toMatchObject({ load: SUM, answers: ['batch=*', 'batch=1', 'batch=2'] })
   expect(read(text, 'batch=2').load).toBe(SECOND)
 })
+
+test('a table of runs without times says that it has no time column', () => {
+  const { notices } = read('run,concurrency,rps\n1,1,48\n1,4,180\n2,1,47\n2,4,176\n3,1,49\n3,4,183')
+  expect(notices[0]).toMatch(/^The table has no time column, so the run numbers in “run” were treated as seconds/)
+})
