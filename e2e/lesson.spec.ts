@@ -395,6 +395,14 @@ test('a miss gets the run at that value, the reasoning and another case', async 
   expect(errors).toEqual([])
 })
 
+test('a case without traffic keeps its chart while it plays', async ({ page }) => {
+  await page.goto('./#/rate-limiting?lesson=11')
+  await button(page, 'Play').click()
+  await runUntil(page, page.getByRole('region', { name: 'Playback' }).filter({ hasText: /00:0[1-5]\./ }))
+  await expect(button(page, 'Pause')).toBeVisible()
+  await expect(page.getByRole('figure', { name: 'Charts' })).toBeVisible()
+})
+
 test('a saved step beyond the end of the lesson opens its last step', async ({ page }) => {
   await page.addInitScript(() => {
     const progress = { labs: { 'circuit-breaker': { tourStep: 20 } } }

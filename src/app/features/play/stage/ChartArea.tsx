@@ -1,7 +1,9 @@
 import { useRef } from 'react'
+import type { Millis } from '../../../../base/units.ts'
 import { isFreePlay } from '../../../../contract/example.ts'
 import { useSameValue } from '../../../../view/memo-by-value.ts'
 import { useSize, useWidth } from '../../../../view/use-width.ts'
+import type { Frame } from '../../../../worker/protocol.ts'
 import type { ChartsProps } from '../../../charts/chart-props.ts'
 import { Charts } from '../../../charts/lazy-charts.tsx'
 import { useSelectedScope } from '../../../state/page/scope.ts'
@@ -58,6 +60,11 @@ type LiveChartsProps = Pick<
     Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'keepsZeros' | 'playing' | 'readings' | 'selectedBy' | 'zoomed'>
   >
 
+/** A run without traffic has no event until its first action, so the wait for one ends at this time. */
+const MAX_QUIET_START: Millis = 500
+
+const isAboutToStart = ({ event, time }: Frame['position']): boolean => event === 0 && time < MAX_QUIET_START
+
 const ignore = (): void => undefined
 
 /** During a walkthrough the timeline can be read, but it moves neither the run nor its axis. */
@@ -87,7 +94,7 @@ export function LiveCharts({ lab, width, height, firstScreen, ...rest }: LiveCha
   const keys = typeof rest.rows === 'object' ? rest.rows : undefined
   useWatchedScope(...(keys ? lab.charts.filter(({ key }) => keys.includes(key)).map((chart) => chart.scope) : [scope]))
   // Charts are slow to mount, so wait until the simulation has visibly started.
-  if (!frame || ((rest.playing ?? playing) && frame.position.event === 0)) return null
+  if (!frame || ((rest.playing ?? playing) && isAboutToStart(frame.position))) return null
   return (
     <Charts
       lab={lab}
