@@ -368,6 +368,8 @@ test('the hint does not ask for an action that is about to be replayed', () => {
   const replaying = { ...session(), playing: true, frame: { ...frame(), experiment, scenario } }
   expect(describeHint('experiment', lab, replaying)).toContain('replay by themselves')
   expect(selectStepAction(replaying)).toBe('wait')
+  const comparing = { ...replaying, comparison: { kind: 'without' } }
+  expect(describeHint('tune', lab, comparing)).toContain('End the comparison')
 })
 
 test('a lesson’s playback waits for its baseline', async () => {

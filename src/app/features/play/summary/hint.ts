@@ -168,6 +168,9 @@ export function describeHint(stage: HintStage, lab: AnyLab, session: Session, is
   if (isAtStep(session)) return describeStoppedStep(lab, session)
   if (stage === 'done') return 'Try another fault and ask **Why?**, or **Share** this run.'
   const { conclusion, period } = progress
+  // A comparison opens at the difference, which can be before the experiment's later steps.
+  if (session.comparison.kind !== 'none' && isReplaying(session, progress.gesture))
+    return 'Both runs get the same traffic. End the comparison to return to where you were.'
   if (conclusion === undefined) return describeStep(lab, progress, session, isStacked)
   // A comparison's table counts the same things over the whole run.
   if (period && session.comparison.kind !== 'none')
