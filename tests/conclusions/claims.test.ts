@@ -40,7 +40,7 @@ function conclude(id: string, figures: Numbers): string | false {
 }
 
 test.each<[string, string, Numbers, Numbers]>([
-  ['api-gateway', 'a user failed after authentication came first', { '1:hurt': 5 }, { '2:hurt': 1 }],
+  ['api-gateway', 'a user failed after authentication came first', { '2:hurt': 5 }, { '3:hurt': 1 }],
   ['autoscaling', 'nothing flapped', { flaps: 1 }, { flaps: 0 }],
   ['autoscaling', 'instances are still starting', { flaps: 1 }, { desired: 1 }],
   ['circuit-breaker', 'no failures opened it', { 'machine.opens': 1 }, { 'machine.opens': 0 }],
@@ -78,7 +78,7 @@ test('the deadline gets no credit if requests succeeded again before it was prop
 })
 
 test.each<[string, number, 'until' | 'explainMiss', Numbers, Numbers]>([
-  ['api-gateway', 1, 'until', { 'without.limitedUsers': 1 }, { 'without.limitedUsers': 0 }],
+  ['api-gateway', 2, 'until', { 'without.limitedUsers': 1 }, { 'without.limitedUsers': 0 }],
   ['cascading-timeouts', 0, 'until', { answered: 1, skippedCalls: 1 }, { skippedCalls: 0 }],
   ['cascading-timeouts', 1, 'until', { line: 5, wastedCalls: 1 }, { line: 0 }],
   ['cascading-timeouts', 1, 'until', { line: 5, wastedCalls: 10, answered: 3 }, { wastedCalls: 9 }],

@@ -85,8 +85,9 @@ describe('How does an API gateway protect its users and backends?', () => {
   })
 
   concludes('api-gateway', 'a limit before authentication also rejects those who share the flood’s address', (open) => {
-    const run = open().followHint(2).wait(30)
-    expect(run.probe('hurt')).toBeGreaterThan(0)
+    const run = open().followHint(3).wait(1)
+    // Most of the 8 legitimate requests per second, so that the harm is plain in the picture.
+    expect(run.growth('hurt', 10)).toBeGreaterThan(40)
     expect(run.set({ gateOrder: 'kong' }).growth('hurt', 30)).toBe(0)
     expect(run.growth('limited', 1)).toBeGreaterThan(400)
   })

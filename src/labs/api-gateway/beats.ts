@@ -125,6 +125,7 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
     flaky: { meaning: 'That share of the gateway’s connections to any backend fails.', object: 'backends' },
     tries: { meaning: 'The gateway tries a request on up to that many backends.', object: 'gateway' },
     addressRate: { meaning: 'All users behind one IP address share that limit.', object: 'gateway' },
+    officeUsers: { meaning: 'An IP limit cannot tell those users from each other.', object: 'users' },
     gateOrder: { meaning: 'Only a limit after the token check knows which user is calling.', object: 'gateway' },
     userRate: { meaning: 'The gateway limits how often each user may send requests.', object: 'gateway' },
   },

@@ -25,7 +25,15 @@ export const experiment: Experiment<typeof params> = {
       to: 20,
       within: [5, 100],
       effect: 'limit each IP address first',
-      watch: 'it reject an innocent user too',
+      watch: 'it reject the flood first',
+      until: ({ growth, lasted }) => lasted >= 2000 && growth('limited') > 0,
+    },
+    {
+      set: 'officeUsers',
+      to: 20,
+      within: [10, 200],
+      effect: 'put 20 users behind the flood’s IP address',
+      watch: 'innocent users get rejected too',
       event: 'failed',
       until: ({ growth, lasted }) => lasted >= 4000 && growth('without.limitedUsers') > 0,
     },
@@ -38,13 +46,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 6000 && growth('limited') > 0,
     },
   ],
-  explainMiss: (_flood, _byAddress, { growth }) =>
+  explainMiss: (_flood, _byAddress, _shared, { growth }) =>
     growth('hurt') > 0 &&
     `Authenticating first did not protect every user: ${formatCount(growth('hurt'), 'legitimate requests')} failed.`,
-  conclude: (_flood, byAddress, byUser) =>
+  conclude: (_flood, byAddress, _shared, byUser) =>
     '**Authenticate, then limit each user, then balance the load.** A limit that runs first sees only IP addresses, ' +
     `so it rejected ${formatCount(countLimited(byAddress, byUser), 'innocent requests')} with the flood.`,
-  notes: (_flood, byAddress, byUser) => [
+  notes: (_flood, byAddress, _shared, byUser) => [
     {
       row: 'result',
       text: `limit first: ${formatNumber(countLimited(byAddress, byUser))} failed`,

@@ -42,10 +42,12 @@ const lab = defineLab({
   tracks,
   metrics,
   layout: {
-    mainSettings({ gateOrder, longLived }) {
+    mainSettings({ addressRate, gateOrder, longLived }) {
       if (longLived) return ['longLived', 'maxConnectionAge', 'backends', 'balance']
       const limitsFirst = gateOrder === 'twoWalls' || gateOrder === 'nginx'
-      return ['gateOrder', 'userRate', limitsFirst ? 'addressRate' : 'tries', 'balance', 'guard']
+      if (!limitsFirst) return ['gateOrder', 'userRate', 'tries', 'balance', 'guard']
+      // Whom an IP limit harms depends on how many users share the flood's address.
+      return ['gateOrder', 'userRate', 'addressRate', addressRate > 0 ? 'officeUsers' : 'balance', 'guard']
     },
     overviewDiagram,
     isScene: true,
