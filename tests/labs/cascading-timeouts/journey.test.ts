@@ -44,3 +44,16 @@ test('no earlier success is shown while requests fail before they reach C', asyn
   expect(at(5000).journey?.result).toBe('inTime')
   expect(at(16_000).journey).toBeUndefined()
 })
+
+test('the first request on which C wastes its work is shown at once', async () => {
+  const at = await follow('acts=5000:arrivalRate=15;9000:passesDeadline=false')
+  const frames = Array.from({ length: 200 }, (_, step) => at(9000 + 20 * step))
+  expect(frames.find(({ hops }) => hops.at(-1)!.abandonedAtWork > 0)?.journey?.result).toBe('late')
+})
+
+test('a late request stays beside the latest one for a while after deadlines are passed on again', async () => {
+  const at = await follow('acts=5000:arrivalRate=15;9000:passesDeadline=false;16000:passesDeadline=true')
+  expect(at(15_900).earlierJourney).toBeUndefined()
+  expect(at(22_000).earlierJourney).toMatchObject({ result: 'late', work: 500 })
+  expect(at(47_000).earlierJourney).toBeUndefined()
+})

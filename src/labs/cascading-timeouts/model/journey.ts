@@ -5,6 +5,8 @@ import type { ChainWorld } from './world.ts'
 
 /** A journey stays this long, so that it can be read. One without work at C replaces it only after twice as long. */
 const HOLD_TIME: Millis = 1000
+/** Wasted work after this long without any is shown at once, since a caption may be about it. */
+const QUIET_TIME: Millis = 5000
 
 /** Copies what a call needs to know about its request from its caller, whose row may be reused before the call ends. */
 export function inheritJourney({ requests: { calls } }: ChainWorld, row: number, deadline: Millis, now: Millis): void {
@@ -18,6 +20,12 @@ export function inheritJourney({ requests: { calls } }: ChainWorld, row: number,
   calls.givesUpFirst[row] = deadline < inherited ? callerService : (calls.givesUpFirst[caller] ?? USER)
 }
 
+/** Whether the journey that is shown stays in place of a new one. */
+function isHeld({ journey, wastedJourney }: ChainWorld, now: Millis, hasStarted: boolean, isWasted: boolean): boolean {
+  if (isWasted && now >= (wastedJourney?.at ?? -Infinity) + QUIET_TIME) return false
+  return now < (journey?.at ?? -Infinity) + (hasStarted ? 1 : 2) * HOLD_TIME
+}
+
 /**
  * Keeps a sample of where a request's time went, when its call at C ends or is abandoned (without an `outcome`). It
  * does not affect the run.
@@ -27,8 +35,9 @@ export function recordJourney(world: ChainWorld, row: number, now: Millis, outco
   const read = (column: ArrayLike<number>): number => column[row] ?? 0
   const startedAt = read(calls.startedAt)
   const hasStarted = startedAt > 0
-  if (now < (world.journey?.at ?? -Infinity) + (hasStarted ? 1 : 2) * HOLD_TIME) return
   const isLate = now >= read(calls.givesUpAt)
+  const isWasted = isLate && hasStarted && !world.rules.passesDeadline
+  if (isHeld(world, now, hasStarted, isWasted)) return
   // A call that was cancelled in time, such as a hedge, or that hit an error says nothing about timeouts.
   if (!isLate && (read(calls.orphan) === 1 || (outcome !== OK && outcome !== REFUSED))) return
   const requestedAt = read(calls.requestedAt)
@@ -42,4 +51,5 @@ export function recordJourney(world: ChainWorld, row: number, now: Millis, outco
     timeoutAt: read(calls.givesUpAt) - requestedAt,
     givesUpFirst: read(calls.givesUpFirst),
   }
+  if (isWasted) world.wastedJourney = { ...world.journey }
 }

@@ -9,6 +9,7 @@ const tones = { inTime: 'fine', late: 'failed', rejected: 'refused' } as const
 
 /** The share of the bar that its longest journey fills. The rest is for the timeout's label. */
 const FILLED = 0.76
+const FILLED_IN_PAIR = 0.66
 /** A narrower part of the bar has no room for its label. */
 const MIN_LABELLED = 0.06
 const MIN_TIMED = 0.2
@@ -28,13 +29,16 @@ interface JourneyBarProps {
   readonly sharesDeadline: boolean
   /** The longest time to draw. Compared runs share it. */
   readonly span: Millis
+  /** Set for each of two bars that share the row. */
+  readonly period?: 'Before' | 'Now' | undefined
 }
 
 /** Draws where one recent request's time went along the chain, against the first timeout that it meets. */
-export function JourneyBar({ depth, journey, sharesDeadline, span }: JourneyBarProps) {
+export function JourneyBar({ depth, journey, period, sharesDeadline, span }: JourneyBarProps) {
   if (!journey) return <div className="chain-journey" data-object="budget" />
   const { atFirst, between, givesUpFirst, queued, result, timeoutAt, work } = journey
-  const share = (time: Millis): number => (FILLED * time) / span
+  const share = (time: Millis): number => ((period ? FILLED_IN_PAIR : FILLED) * time) / span
+  const isNarrowerThan = (least: number, time: Millis): boolean => share(time) < (period ? 2 : 1) * least
   const caller = givesUpFirst === USER ? 'the user' : serviceName(givesUpFirst, depth)
   const timeout = sharesDeadline ? 'the deadline passed' : `${caller} gave up`
   const verdicts = {
@@ -49,9 +53,9 @@ export function JourneyBar({ depth, journey, sharesDeadline, span }: JourneyBarP
     ['work', 'work', work],
   ] as const
   return (
-    <div className="chain-journey" data-object="budget" data-tone={tones[result]}>
+    <div className="chain-journey" data-object="budget" data-tone={tones[result]} data-period={period}>
       <p>
-        One request’s time: <b>{verdicts[result]}</b>
+        {period ?? 'One request’s time'}: <b>{verdicts[result]}</b>
       </p>
       <div>
         {parts.map(
@@ -59,9 +63,11 @@ export function JourneyBar({ depth, journey, sharesDeadline, span }: JourneyBarP
             time >= 1 && (
               <span key={key} data-part={key} style={{ width: `${100 * share(time)}%` }}>
                 <span
-                  className={share(time) < MIN_LABELLED || (key === 'work' && result === 'late') ? 'unseen' : undefined}
+                  className={
+                    isNarrowerThan(MIN_LABELLED, time) || (key === 'work' && result === 'late') ? 'unseen' : undefined
+                  }
                 >
-                  <span className={share(time) < MIN_TIMED ? 'unseen' : 'chain-journey-time'}>
+                  <span className={isNarrowerThan(MIN_TIMED, time) ? 'unseen' : 'chain-journey-time'}>
                     {key === 'work' ? '' : 'waits '}
                     {formatTime(time)}{' '}
                   </span>

@@ -14,6 +14,7 @@ import { Total } from '../../../view/Total.tsx'
 import { useIsInLesson } from '../../../view/touch/controls.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
+import type { Journey } from '../model/world.ts'
 import { type ChainParams, params as declared } from '../params/index.ts'
 import type { ChainViewData, Hop } from './chain.ts'
 import { JourneyBar, measureJourney } from './JourneyBar.tsx'
@@ -36,8 +37,8 @@ const deadlineChecks = Object.fromEntries(
 )
 
 /** The bar grows in steps of half a timeout, so that its scale does not change with every request. */
-function findJourneySpan(timeout: Millis, ...runs: readonly ChainViewData[]): Millis {
-  const longest = Math.max(timeout, ...runs.map(({ journey }) => (journey ? measureJourney(journey) : 0)))
+function findJourneySpan(timeout: Millis, ...journeys: readonly (Journey | undefined)[]): Millis {
+  const longest = Math.max(timeout, ...journeys.map((journey) => (journey ? measureJourney(journey) : 0)))
   return (Math.ceil((2 * longest) / timeout) * timeout) / 2
 }
 
@@ -59,12 +60,7 @@ export function ServiceChain({ compact, compared, data, params, speed }: LabView
   const controls = (
     <>
       {!isInLesson && !chain.isFailing && (
-        <JourneyBar
-          journey={chain.journey}
-          depth={values.depth}
-          sharesDeadline={chain.sharesDeadline}
-          span={findJourneySpan(callTimeout, chain, other)}
-        />
+        <Journeys chain={chain} other={compared as ChainViewData | undefined} values={values} />
       )}
       {isInLesson && showsBudget && (
         <TimeBudget
@@ -103,6 +99,25 @@ export function ServiceChain({ compact, compared, data, params, speed }: LabView
         )
       }}
     </Scene>
+  )
+}
+
+interface JourneysProps {
+  readonly chain: ChainViewData
+  /** The compared run. */
+  readonly other: ChainViewData | undefined
+  readonly values: ChainParams
+}
+
+/** A recent request's time, beside that of one from before deadlines were passed on. Compared runs have one bar each. */
+function Journeys({ chain: { earlierJourney, journey, sharesDeadline }, other, values }: JourneysProps) {
+  const earlier = other || journey?.at === earlierJourney?.at ? undefined : earlierJourney
+  const scale = { depth: values.depth, span: findJourneySpan(values.callTimeout, journey, earlier, other?.journey) }
+  return (
+    <div className="chain-journeys">
+      {earlier && <JourneyBar {...scale} journey={earlier} sharesDeadline={false} period="Before" />}
+      <JourneyBar {...scale} journey={journey} sharesDeadline={sharesDeadline} period={earlier && 'Now'} />
+    </div>
   )
 }
 
