@@ -64,7 +64,12 @@ function tellLoad({ excess }: Load, run: Run): Wording {
 
 const outcomes: Outcomes<typeof params, FeedbackWorld, FeedbackCondition> = {
   steady: (_, run) =>
-    withLosses(run, 'The service responds in time.', 'The queue is short, so the service **responds in time**.'),
+    run.before.state === 'collapsed'
+      ? {
+          title: 'The outage has ended.',
+          text: '**The outage has ended.** The queue is short again, so the service responds in time.',
+        }
+      : withLosses(run, 'The service responds in time.', 'The queue is short, so the service **responds in time**.'),
   paused: (_, run) =>
     withLosses(run, 'The service is still paused.', 'The service is still **paused**, so requests queue.'),
   strained: tellLoad,

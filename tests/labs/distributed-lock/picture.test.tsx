@@ -149,6 +149,12 @@ test('a late release is drawn on its sender’s link, and the lock is not descri
   expect(describeLock({ ...system, holder: 0 })).toBe('freed while in use')
 })
 
+test('the lock service still names a holder that has crashed', () => {
+  const held = watch({}, []).filter(({ holder }) => holder > 0)
+  expect(held.length).toBeGreaterThan(0)
+  for (const system of held) expect(describeLock({ ...system, isOrphaned: true })).toMatch(/^held by client \d+$/)
+})
+
 test('a design that keeps denying the lock after its release is not described as available', () => {
   const { run } = play(lab, designed(lab, '[*] --> Available\nAvailable --> Held : acquire'), 10_000)
   const system = readLockSystem(run.world as LockWorld, run.params as LockParams, run.now)

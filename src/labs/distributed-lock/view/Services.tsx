@@ -8,8 +8,8 @@ import { STALE } from '../model/spans.ts'
 import type { LockSystem } from './data/system.ts'
 import type { LockPartProps } from './layout.ts'
 
-export function describeLock({ holder, isOrphaned, isWithheld, late }: LockSystem): string {
-  if (isOrphaned) return 'holder crashed'
+/** What the lock service knows. It cannot tell that a holder has crashed, so that lock is still "held by client 2". */
+export function describeLock({ holder, isWithheld, late }: LockSystem): string {
   if (holder > 0) return `held by client ${holder}`
   if (isWithheld) return 'held, no holder'
   return late?.isRelease ? 'freed while in use' : 'available'
