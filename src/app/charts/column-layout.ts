@@ -72,8 +72,11 @@ const SQUEEZE = 0.7
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
-/** The action row's height depends only on the column's, so that no action moves the plots. */
-const countLanes = (height: number, apart: number): number => (height - apart >= 340 ? 3 : height >= 170 ? 2 : 1)
+/** The action row's height does not depend on the run, so that no action moves the plots. */
+function countLanes(height: number, apart: number, controls: number): number {
+  if (controls > 3 && height - apart >= 420) return 4
+  return height - apart >= 340 ? 3 : height >= 170 ? 2 : 1
+}
 
 function countLines(widths: readonly number[], available: number): number {
   let lines = 0
@@ -162,6 +165,7 @@ function fitRows(needs: readonly RowNeeds[], width: number, room: number): reado
 /**
  * Stacks the actions and the rows above one time axis. With a `height`, they fill it, and those without room follow below if
  * it `overflows`. Otherwise the column scrolls, and the signal, response and result fill its `firstScreen` if they can.
+ * `controls` is the number of controls that the lab's experiment uses, each of which may need a lane.
  */
 export function layoutChartColumn(
   needs: readonly RowNeeds[],
@@ -169,9 +173,10 @@ export function layoutChartColumn(
   height?: number,
   firstScreen?: number,
   overflows = false,
+  controls = 0,
 ): ChartColumnLayout {
   const visible = height ?? firstScreen ?? Infinity
-  const lanes = countLanes(visible, sum(needs.map(({ isApart, min }) => (isApart ? min : 0))))
+  const lanes = countLanes(visible, sum(needs.map(({ isApart, min }) => (isApart ? min : 0))), controls)
   const room = visible - (TOP_MARGIN + lanes * LANE_HEIGHT + AXIS_HEIGHT - ROW_GAP)
   const shown = fitRows(needs, width, height === undefined ? Infinity : room)
   const filling = shown.filter(

@@ -31,9 +31,11 @@ export function useTimeline(props: ChartsProps) {
     return { shown, needs: measureRows(props, rows, shown, samples) }
   }, [rows, samples, notes])
   const { shown, needs } = useSameValue(measured)
+  const controls = new Set(props.lab.play?.experiment?.steps.map((step) => ('set' in step ? step.set : step.press)))
+    .size
   const layout = useMemo(
-    () => layoutChartColumn(needs, width, height, firstScreen, overflows),
-    [needs, width, height, firstScreen, overflows],
+    () => layoutChartColumn(needs, width, height, firstScreen, overflows, controls),
+    [needs, width, height, firstScreen, overflows, controls],
   )
   const held = useBeforeDrag(layout)
   const thresholds = useThresholds(props, rows)
