@@ -160,7 +160,9 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
         (_, run) =>
           !isFloodUnseen(run) && {
             title: 'A rate limit rejected requests.',
-            text: 'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. Those never reach the backends.',
+            text:
+              'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. ' +
+              'Those never reach the backends.',
           },
       ),
       onState(
