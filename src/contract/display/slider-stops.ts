@@ -36,7 +36,7 @@ export function sliderStops(param: NumberParam, values: readonly number[] = []):
   const between = [...required, ...round.flatMap((value) => roundToValid(param, value) ?? [])].filter(
     (value) => value > shorten(min) && value < shorten(max),
   )
-  return toStops([...new Set([min, ...between.sort((a, b) => a - b), max])])
+  return toStops([...new Set([shorten(min), ...between.sort((a, b) => a - b), shorten(max)])])
 }
 
 /** Valid values have 12 significant digits, but the end of a track may have more, as 1/60 does. */

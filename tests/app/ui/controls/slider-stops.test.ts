@@ -78,7 +78,7 @@ function listStops(param: NumberParam, values?: readonly number[]) {
 test('a logarithmic slider has a dozen round stops per decade, whatever its step', () => {
   const stops = listStops({ ...rate, min: 1 / 60, max: 1000, step: 1 / 60, scale: 'log' })
   expect(stops.filter((stop) => stop >= 10 && stop < 100)).toEqual([10, 12, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90])
-  expect(stops.slice(0, 3)).toEqual([1 / 60, 0.05, 0.1])
+  expect(stops.slice(0, 3)).toEqual([0.0166666666667, 0.05, 0.1])
 })
 
 test('an even slider has no more stops than a pointer can reach, and keeps its opening value', () => {
@@ -89,7 +89,7 @@ test.each(await loadLabs())('the sliders of $id keep their ends, and stop where 
   for (const param of Object.values<NumberParam>(lab.params).filter(({ kind }) => kind === 'number')) {
     const stops = listStops(param)
     const between = stops.slice(1, -1)
-    expect([stops[0], stops.at(-1)]).toEqual([param.min, param.max])
+    expect([stops[0], stops.at(-1)]).toEqual([param.min, param.max].map((end) => validValue(param, end)))
     expect(between.map((stop) => validValue(param, stop))).toEqual(between)
     expect(stops.length, param.label).toBeGreaterThanOrEqual(Math.min(9, (param.max - param.min) / param.step))
   }
