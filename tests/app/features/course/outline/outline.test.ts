@@ -202,7 +202,8 @@ test('the plan for a class gives each item at least its estimated time', () => {
   const rows = [...guide.matchAll(/^\| (\d+) to (\d+) .*`(#\/([\w-]+)\?.+?)`/gm)]
   expect(rows.length).toBeGreaterThan(3)
   for (const [, from, to, link, lab] of rows) {
-    const item = listOutline(lab!, NO_PROGRESS).find((each) => link!.startsWith(each.link))
+    // The lesson comes first, and every address of its lab begins with the lesson's.
+    const item = listOutline(lab!, NO_PROGRESS).findLast((each) => link!.startsWith(each.link))
     expect(Number(to) - Number(from), link).toBeGreaterThanOrEqual(item!.minutes)
   }
 })
