@@ -103,13 +103,17 @@ test('once traffic and faults stop, every request of a random system completes',
       const lab = compile(spec)
       const rates = Object.keys(lab.params).filter((key) => /^traffic.*\.rate$/.test(key))
       const repairs = Object.keys(lab.acts).filter((key) => /\.(recover|restore)$/.test(key))
+      const checks = Object.keys(lab.params).filter((key) => key.endsWith('Probe.checkDependencies'))
       const acts = [
         ...random.map((change) => toAct(lab, change)),
         ...repairs.map((key) => ({ at: 8001, do: key })),
         { at: 8001, set: Object.fromEntries(rates.map((key) => [key, 0])) },
+        // A health probe that checks dependencies keeps calling them without any traffic, so it has to stop too.
+        { at: 400_001, set: Object.fromEntries(checks.map((key) => [key, false])) },
       ]
       const run = new Run(lab, { acts }).until(400_000)
       expect(run.read('inFlight')).toBe(0)
+      run.until(500_000)
       for (const name of Object.keys(spec.services)) {
         expect(run.read(`${name}.requests`)).toBe(run.read(`${name}.succeeded`) + run.read(`${name}.failed`))
         expect(run.read(`${name}.blocked`)).toBe(0)
