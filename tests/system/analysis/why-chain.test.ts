@@ -91,6 +91,14 @@ describe('a service whose workers all wait for a call', () => {
     const gain = served(text.replace(/workers: \d/, 'workers: 64')) / served(text)
     expect(gain > 1.15, `more workers serve ${gain} times as much`).toBe(setting === 'app.workers')
   })
+
+  test('names the operation that holds the workers which other requests need', () => {
+    const text = `traffic: [{ to: app, operation: report, rate: 12 }, { to: app, operation: login, rate: 40 }]
+services:
+  app: { workers: 3, operations: { report: { calls: [db] }, login: { serviceTime: 2ms } } }
+  ${db('workers: 2, distribution: constant')}`
+    expect(caption(text, 60_000)).toContain('Service app is overloaded, because requests for report hold')
+  })
 })
 
 test('an overload below one request per second has its real rates, in the caption and in the graph', () => {

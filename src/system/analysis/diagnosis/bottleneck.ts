@@ -1,7 +1,13 @@
 // Finds the resource that limits a service whose workers are all blocked in calls of usual length.
 import type { CauseKind } from '../../model/diagnosis-state.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
-import { countPending, findBlockingCall, isOutOfCpu } from '../../model/symptoms.ts'
+import {
+  countPending,
+  findBlockingCall,
+  findCrowdingOperation,
+  findCrowdingQueue,
+  isOutOfCpu,
+} from '../../model/symptoms.ts'
 import type { SystemWorld } from '../../model/world.ts'
 
 /** A resource has no capacity left if this share of it is in use. */
@@ -24,6 +30,8 @@ const countWorkers = (world: SystemWorld, plan: Plan, service: number): number =
  * workers would only wait for it too. Returns undefined if there is none, so that the service's workers are the limit.
  */
 export function findBottleneck(world: SystemWorld, plan: Plan, service: number): Bottleneck | undefined {
+  // If one queue or operation holds the workers, the other work lacks those workers, whatever the holder waits for.
+  if (findCrowdingQueue(world, plan, service) ?? findCrowdingOperation(world, plan, service)) return undefined
   const workers = countWorkers(world, plan, service)
   const isFull = (used: number, capacity: number): boolean =>
     capacity > 0 && used >= (workers >= capacity ? NEARLY_FULL : FULL) * capacity
