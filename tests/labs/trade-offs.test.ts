@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeCatch, describeLimit } from '../../src/app/features/play/tuning/trade-off-text.ts'
+import { describeDownside, describeLimit, describeRuns } from '../../src/app/features/play/tuning/trade-off-text.ts'
 import { sum } from '../../src/base/math.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
@@ -34,6 +34,8 @@ const ENDS_WITHOUT_CATCH: readonly string[] = [
   'circuit-breaker probesToClose=1',
   'backpressure low=0',
   'hierarchical-control lease=15',
+  // Play opens with no IP limit, and a limit that no address reaches does the same.
+  'api-gateway addressRate=10000',
 ]
 
 const listTunable = (lab: AnyLab) => listSliders(lab, playParams(lab)).filter((name) => isTunable(lab, name))
@@ -151,12 +153,12 @@ test.each([
 })
 
 test.each([
-  ['circuit-breaker', '5100:kill;11450:heal;14950:openWait=1000', /^Downside: .*timeout/],
-  ['deployment-controller', '51000:breakVersion;120000:pause=0', /in one of three runs .* 945 users .* of 62\.$/],
-  ['circuit-breaker', '5000:kill;13000:heal;24000:openWait=600000', /Downside: over 1\d min[^,]*, /],
-  ['circuit-breaker', '5000:kill;32000:openWait=1500', /in a separate test with arrival rate at 70\/s, /],
-  ['backpressure', '3100:slowdown=6;16450:slowdown=1;20200:high=1', / items were lost/],
-  ['distributed-lock', '3100:pause;9950:crash;12700:ttl=10000', /^Downside: .* a crashed/],
+  ['circuit-breaker', '5100:kill;11450:heal;14950:openWait=1000', /^Downside .*: timed-out calls rose/],
+  ['deployment-controller', '51000:breakVersion;120000:pause=0', /in one of three tests .*: affected users rose\.$/],
+  ['circuit-breaker', '5000:kill;13000:heal;24000:openWait=600000', /played to its end: successful calls fell/],
+  ['circuit-breaker', '5000:kill;32000:openWait=1500', /in a test of “Arrival rate”: timed-out calls rose/],
+  ['backpressure', '3100:slowdown=6;16450:slowdown=1;20200:high=1', /: items lost or overdue rose/],
+  ['distributed-lock', '3100:pause;9950:crash;12700:ttl=10000', /^Downside .*: wait after a crash rose/],
   [
     'distributed-lock',
     '0:service=election;3100:pause;12700:leaseDuration=5000',
@@ -165,8 +167,26 @@ test.each([
 ])('%s, %s: the band and the charts give one verdict', async (id, acts, text) => {
   const { change, drawCharts, findVerdict } = tune(labNamed(id), acts)
   const verdict = await findVerdict()
-  expect(describeCatch(labNamed(id), verdict, change)).toMatch(text)
+  expect(describeDownside(labNamed(id), verdict, change)).toMatch(text)
   expectVerdictDrawn(verdict, await drawCharts())
+})
+
+test('a downside that only one run has opens that run', async () => {
+  const { example } = await tune(labNamed('deployment-controller'), '51000:breakVersion;120000:pause=0').findVerdict()
+  expect([example!.own, example!.other].map(Math.round)).toEqual([945, 62])
+})
+
+test('the run that shows the downside of a ten-minute timer outlasts it', async () => {
+  const acts = '5000:kill;13000:heal;24000:openWait=600000'
+  const { example } = await tune(labNamed('circuit-breaker'), acts).findVerdict()
+  expect(example!.until).toBeGreaterThanOrEqual(600_000)
+  expect(example!.until).toBeLessThan(1_200_000)
+})
+
+test('the chart of a downside states a load that the user did not choose', async () => {
+  const lab = labNamed('circuit-breaker')
+  const { price } = await tune(lab, '5000:kill;32000:openWait=1500').findVerdict()
+  expect(describeRuns(lab, price!, [])).toBe('in a separate test with arrival rate at 70/s')
 })
 
 test.each([
@@ -237,7 +257,7 @@ test.each([110_000, 130_000])('a flapping autoscaler gains nothing for callers f
   const { change, findVerdict } = tune(lab, `${at}:rate=1500;250000:lower=0.75`)
   const verdict = await findVerdict()
   expect([verdict.gain?.key, verdict.price?.key]).toEqual(['billed', 'failed'])
-  expect(describeCatch(lab, verdict, change)).toContain('Flaps also rose.')
+  expect(describeDownside(lab, verdict, change)).toContain('failed requests rose, and flaps rose.')
 })
 
 test('a window is not judged by the calls per window', async () => {

@@ -54,13 +54,19 @@ export function describeLimit(lab: AnyLab, setting: string, chart: TradeOffChart
   return `${side ? UNTESTED_END : 'Other faults may show harm.'} Tried: ${faults}.`
 }
 
-/** "in a test of “Take backend down”". It has no values, because the run that it names is one press away. */
+/**
+ * "in a test of “Take backend down”", or "in one of three tests of …" for a harm that only one run had.
+ * It has no values, because the run that it names is one press away.
+ */
 function locatePrice(lab: AnyLab, price: Price): string {
-  const { fault, name } = price.incident
-  if (isOwn(price)) return 'when your incident is played to its end'
+  const { incident, isOutlier } = price
+  const { fault, name } = incident
+  if (isOwn(price))
+    return isOutlier ? 'in one of three replays of your incident' : 'when your incident is played to its end'
   const [dial] = Object.keys(fault?.set ?? {})
   const control = dial === undefined ? lab.acts[fault?.do ?? '']?.label : getParam(lab, dial).label
-  return name || !control ? 'in another incident' : `in a test of “${control}”`
+  if (name || !control) return isOutlier ? 'in one of three runs of another incident' : 'in another incident'
+  return `in ${isOutlier ? 'one of three tests' : 'a test'} of “${control}”`
 }
 
 /**
