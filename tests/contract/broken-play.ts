@@ -3,7 +3,7 @@ import { PLAY, type TrackedStop } from '../../src/contract/play.ts'
 import { defineWithout } from '../../src/contract/without.ts'
 import { overAdmittingLab, type RuleViolationCase } from './broken.ts'
 import type { params } from './toy-diagrams.ts'
-import { type ToyParams, type ToyWorld, toyLab } from './toy-lab.ts'
+import { type ToyEvent, type ToyParams, type ToyWorld, toyLab, toyModel } from './toy-lab.ts'
 
 const preset = {
   key: PLAY,
@@ -17,25 +17,40 @@ const preset = {
   shows: { by: 5000, parts: { 'way.yes': 5 } },
 } as const
 
-const without = defineWithout<typeof params, ToyWorld>({
+interface PlayWorld extends ToyWorld {
+  /** The most calls that were inside the gate at once, which is what it is meant to limit. */
+  peak: number
+}
+
+const model = {
+  ...toyModel,
+  start: (ctx: Parameters<typeof toyModel.start>[0]): PlayWorld => ({ ...toyModel.start(ctx), peak: 0 }),
+  handle(world: PlayWorld, event: ToyEvent, ctx: Parameters<typeof toyModel.handle>[2]): void {
+    toyModel.handle(world, event, ctx)
+    world.peak = Math.max(world.peak, world.taken)
+  },
+}
+
+const without = defineWithout<typeof params, PlayWorld>({
   name: 'the gate',
   set: { strict: false },
   hint: 'Send a burst.',
   gains: {
-    served: { label: 'Calls', text: 'the slots took {n} {call|calls}', read: ({ calls, refused }) => calls - refused },
+    peak: { label: 'Peak calls', text: 'the slots held at most {n} {call|calls} at once', read: ({ peak }) => peak },
   },
   prices: {
     refused: { label: 'Rejected calls', text: '{n} {call was|calls were} rejected', read: ({ refused }) => refused },
   },
 })
 
-const numberless = { ...without, gains: { served: { ...without.gains['served'], text: 'few got in' } } }
+const numberless = { ...without, gains: { peak: { ...without.gains['peak'], text: 'few got in' } } }
 
 const play = { timeline: { signal: [], response: [], result: ['refused'] }, metrics: ['refused'], without }
 
 /** The toy lab with a Play that satisfies every rule. */
 export const playableToyLab: AnyLab = {
   ...toyLab,
+  model,
   layout: { ...toyLab.layout, mainSettings: ['strict', 'hold'] },
   presets: [...toyLab.presets, preset],
   play: {

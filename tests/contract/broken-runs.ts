@@ -4,8 +4,19 @@ import { gate } from './toy-diagrams.ts'
 import { type ToyEvent, type ToyParams, type ToyWorld, toyLab, toyModel } from './toy-lab.ts'
 import { challenges, presets, searches } from './toy-lesson.ts'
 
-/** Holds a counter outside the simulation state, either across runs or per run. */
-function withHiddenCounter(fromStart: boolean): AnyLab {
+/** Counts its runs outside the simulation state, so that no two of them end alike, however many events they have. */
+function withLeakBetweenRuns(): AnyLab {
+  let runs = 0
+  return withHandler(toyModel.handle, {
+    start(ctx) {
+      runs += 1
+      return { ...toyModel.start(ctx), calls: runs }
+    },
+  })
+}
+
+/** Counts a run's events outside the simulation state. */
+function withHiddenCounter(): AnyLab {
   let hidden = 0
   return withHandler(
     (world, event, ctx) => {
@@ -15,7 +26,7 @@ function withHiddenCounter(fromStart: boolean): AnyLab {
     },
     {
       start(ctx) {
-        if (fromStart) hidden = 0
+        hidden = 0
         return toyModel.start(ctx)
       },
     },
@@ -48,7 +59,7 @@ export const brokenRuns: readonly RuleViolationCase[] = [
   {
     rule: 'runs are deterministic and depend on the seed',
     message: /runs differently the second time/,
-    lab: withHiddenCounter(false),
+    lab: withLeakBetweenRuns(),
   },
   {
     rule: 'runs are deterministic and depend on the seed',
@@ -68,7 +79,7 @@ export const brokenRuns: readonly RuleViolationCase[] = [
       toyModel.handle(world, event, ctx)
     }),
   },
-  { rule: 'seeking gives the same state as replaying', message: /differs at event/, lab: withHiddenCounter(true) },
+  { rule: 'seeking gives the same state as replaying', message: /differs at event/, lab: withHiddenCounter() },
   {
     rule: 'a run resumes identically from a JSON copy or structured clone of its snapshot',
     message: /resumes differently from a clone/,
