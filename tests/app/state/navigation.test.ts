@@ -335,6 +335,8 @@ test.each([
   expect(here.state().past).toHaveLength(steps)
   for (let step = 0; step < steps; step += 1) here.undo()
   await until(() => expect(here.run().acts?.map(({ at }) => at)).toEqual([3000, 8000, 12_000]))
+  // A seek that takes longer than one frame reports its progress first.
+  await until(() => expect(here.state().frame?.underway).toBeUndefined())
   expect(here.state()).toMatchObject({
     comparison: { kind: 'none' },
     frame: { position: { time: 25_000 }, scenario: { params: { failuresToOpen: 9 } } },
