@@ -152,6 +152,8 @@ test('a live run offers its lesson, and the remote dismisses the tooltip under a
   await button(page, 'Present lesson').click()
   await page.locator('.slide[data-kind="opening"]').waitFor()
   await waitForSlide(page)
+  // A button that takes the place of the pressed one gets its tooltip only once the pointer has moved.
+  await page.mouse.move(0, 0)
   await button(page, 'Try it live').hover()
   await expect(page.locator('.hint')).toBeVisible()
   await press(page, 'PageDown')
