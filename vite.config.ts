@@ -60,18 +60,21 @@ function testPreview(): Plugin {
   }
 }
 
-/** Leaves out Mermaid's own copy of ELK (1.5 MB). The page lays out diagrams with dagre, and never requests it. */
-function withoutMermaidElk(): Plugin {
-  const stub = '\0mermaid-elk'
+/**
+ * Leaves out two libraries that Mermaid loads on demand, and the page never requests: ELK (1.5 MB), because diagrams are
+ * laid out with dagre, and KaTeX, because `escapeLabel` lets no label be read as a formula.
+ */
+function withoutMermaidExtras(): Plugin {
+  const stub = '\0mermaid-extra'
   return {
-    name: 'setpoint:without-mermaid-elk',
+    name: 'setpoint:without-mermaid-extras',
     apply: 'build',
     enforce: 'pre',
     resolveId: (id, importer = '') =>
-      id.startsWith('elkjs/') && /node_modules[\\/]mermaid[\\/]/.test(importer) ? stub : undefined,
+      /^(elkjs\/|katex$)/.test(id) && /node_modules[\\/]mermaid[\\/]/.test(importer) ? stub : undefined,
     load: (id) =>
       id === stub
-        ? `export default class { constructor() { throw new Error('This build has no ELK for Mermaid.') } }`
+        ? `export default class { constructor() { throw new Error('This build has no ELK or KaTeX for Mermaid.') } }`
         : undefined,
   }
 }
@@ -87,7 +90,7 @@ export default defineConfig({
     lessonGoal(),
     react(),
     drawings(),
-    withoutMermaidElk(),
+    withoutMermaidExtras(),
     shareWorkerChunks(),
     icons(),
     chunks(),

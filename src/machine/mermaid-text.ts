@@ -36,9 +36,12 @@ const lookalikes: Readonly<Record<string, string>> = {
 const replaceSpecialCharacters = (text: string): string =>
   text.replace(/["#:;`\\{}&]/g, (sign) => lookalikes[sign] ?? sign)
 
-/** Mermaid finds `direction LR` and `[[fork]]` anywhere in a line, even between quotes. */
+/** Mermaid finds `direction LR`, `[[fork]]` and a formula's `$$` anywhere in a line, even between quotes. */
 const escapeDirectives = (text: string): string =>
-  text.replace(/(direction) (?=TB|TD|BT|RL|LR)/gi, '$1·').replace(/\[(?=\[(?:fork|join|choice))/gi, '［')
+  text
+    .replace(/(direction) (?=TB|TD|BT|RL|LR)/gi, '$1·')
+    .replace(/\[(?=\[(?:fork|join|choice))/gi, '［')
+    .replace(/\$(?=\$)/g, '＄')
 
 /** Splits a label at `<br/>` and at newlines. */
 export const labelLines = (label: string): string[] => label.split(/<br\s*\/?>|\n/).map((line) => line.trim())

@@ -39,12 +39,12 @@ export function readUrl(env, name) {
 }
 
 /**
- * Zips the build inputs, except hidden files and the labs' previews, which are generated and lie beside the archive.
+ * Zips the build inputs, except hidden files and the previews for links, which are generated and lie beside the archive.
  * A fixed timestamp makes the archive reproducible.
  */
 function archive() {
   const files = [...buildInputs, 'LICENSE', 'README.md'].flatMap(listFiles).map((file) => file.replaceAll('\\', '/'))
-  const sources = files.filter((file) => !file.includes('/.') && !file.startsWith('public/previews/'))
+  const sources = files.filter((file) => !file.includes('/.') && !/^public\/preview(s\/|\.png$)/.test(file))
   const entries = sources.map((file) => [`setpoint/${file}`, readFileSync(file)])
   return zipSync(Object.fromEntries(entries), { mtime: new Date(2000, 0) })
 }

@@ -32,7 +32,7 @@ test('includes a source archive when SOURCE_URL is not set', async () => {
   expect(file('.js')).toContain('./source.zip')
   const files = unzipSync(file('source.zip') as Uint8Array)
   expect(strFromU8(files['setpoint/src/base/units.ts']!)).toBe(readFileSync('src/base/units.ts', 'utf8'))
-  expect(Object.keys(files).filter((name) => name.includes('/previews/'))).toEqual([])
+  expect(Object.keys(files).filter((name) => name.includes('/public/preview'))).toEqual([])
 })
 
 test('the preview image has the dimensions declared in the Open Graph tags', () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { chooseLayout, fitScale, requiredHeights, withoutNeedlessFold } from '../../../src/app/diagram/fit.ts'
 import { formatNodeNotes } from '../../../src/app/diagram/notes.ts'
-import { placeholderFor, wrapLabel } from '../../../src/machine/mermaid-text.ts'
+import { escapeLabel, placeholderFor, wrapLabel } from '../../../src/machine/mermaid-text.ts'
 
 const wide = { width: 960, height: 160 }
 const tall = { width: 320, height: 640 }
@@ -60,4 +60,9 @@ test('population counts become node notes and add up in composite states', () =>
     up: '5',
     down: '1 · C',
   })
+})
+
+test('a label is never read as a formula, and keeps a single dollar sign', () => {
+  expect(escapeLabel('$$x$$ and $$$')).not.toContain('$$')
+  expect(escapeLabel('costs $5')).toBe('costs $5')
 })
