@@ -41,8 +41,8 @@ export const lockMachine = defineMachine({
   rows: {
     wide: ['. released', 'available acquired extended', 'expired'],
     tall: ['. . . available', '. . . acquired', 'released . . . . . . . . . expired', '. . . extended'],
-    narrow: ['. . . available', '. . . acquired', 'released . . . . . expired', '. . . extended'],
-    folded: ['released available expired', '. acquired', '. extended'],
+    narrow: ['. . . available', '. . . acquired', 'expired . . . . . released', '. . . extended'],
+    folded: ['released available', 'acquired expired', 'extended'],
   },
   initial: 'available',
   states: {
@@ -178,7 +178,7 @@ export const lockMachine = defineMachine({
     writesLate: {
       from: 'expired',
       to: 'expired',
-      label: 'late write:<br/>rejected',
+      label: 'late<br/>write<br/>rejected',
       description: 'The former holder writes with its expired token. Only a storage that checks tokens rejects that.',
       numbers: ['client', 'lock', 'token', 'highest'],
       rule: 'token {token} has expired; the highest is {highest}',

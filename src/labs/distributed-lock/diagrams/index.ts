@@ -149,7 +149,7 @@ const electionOmits = ({ releaseOnCancel }: LockParams, taken: (part: string) =>
 /** Adds the configured TTL to the label of the expiry transition, and the outcome to that of a late write. */
 const machineLabels = ({ fencing, ttl }: LockParams): Readonly<Record<string, string>> => ({
   expires: `after TTL<br/>of ${formatDuration(ttl)}`,
-  writesLate: `late write:<br/>${fencing === 'none' ? 'accepted' : 'rejected'}`,
+  writesLate: `late<br/>write<br/>${fencing === 'none' ? 'accepted' : 'rejected'}`,
 })
 
 type LockMove = Move<typeof params, LockWorld>

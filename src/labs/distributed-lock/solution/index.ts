@@ -22,6 +22,7 @@ const anchors: Readonly<Record<string, readonly Anchor[]>> = {
   'life.invalid': [...reject, ...expire],
   'life.releases': [['release(owner: string', 'this.free(now)']],
   'life.expires': expire,
+  'life.writesLate': [compare],
   'life.frees': free,
   'life.reclaims': free,
   'acquisition.held': [['acquire(owner: string', 'return undefined']],
