@@ -22,6 +22,7 @@ export const facts: CaptionFacts = {
     completed: (run) => countLegitimate(run, 'legitimate'),
     recentlyFailed: (run) => Math.round(run.probe('hurtNow') * countLegitimate(run, 'legitimate')) || 0,
     recentlySlow: (run) => countLegitimate(run, 'slow'),
+    total: (run) => run.probe('legitimateOk') + run.probe('hurt'),
     recentlyLimited: (run) => countParts(run, 'gates.beforeRefused', 'gates.afterRefused'),
     pending: (run) => worldOf(run).open.filter(Boolean).length,
     queued: (run) => worldOf(run).requests.calls.phase.filter((phase) => phase === QUEUED).length,

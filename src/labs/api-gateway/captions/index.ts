@@ -44,8 +44,10 @@ export const slow = defineCaption(
         `${formatDuration(SLOW_THRESHOLD)}.`,
 )
 
-type Failures = Numbers<'completed' | 'recentlyFailed' | 'hurt'> & {
+type Failures = Numbers<'completed' | 'recentlyFailed' | 'hurt' | 'total'> & {
   readonly isSlow: boolean
+  /** A rate limit rejects in bursts, so the last second's count would come and go too quickly to be read. */
+  readonly isByLimit: boolean
   /** The most common reasons why a failed request was not retried. */
   readonly noRetry?: NoRetryReason | undefined
   readonly secondNoRetry?: NoRetryReason | undefined
@@ -55,9 +57,12 @@ const failures = defineCaption(
   'failures',
   ({ completed, isSlow, recentlyFailed }) =>
     isSlow || recentlyFailed / completed >= INCIDENT_ERROR_RATE ? 'failed' : 'caution',
-  ({ completed, hurt, isSlow, noRetry, recentlyFailed, secondNoRetry }: Failures) => {
-    if (recentlyFailed === 0)
-      return `**${formatCount(hurt, 'requests')}** failed so far${isSlow ? ', and others are slow' : ''}.`
+  ({ completed, hurt, isByLimit, isSlow, noRetry, recentlyFailed, secondNoRetry, total }: Failures) => {
+    if (recentlyFailed === 0 || isByLimit)
+      return (
+        `**${formatNumber(hurt)} of ${formatCount(total, 'requests')}** failed so far` +
+        (isSlow ? ', and others are slow.' : '.')
+      )
     const reasons = [noRetry, secondNoRetry].flatMap((reason) => (reason ? noRetryLabels[reason] : []))
     return (
       `In the last second, **${formatNumber(recentlyFailed)} of ${formatCount(completed, 'requests')}** failed` +
@@ -87,12 +92,15 @@ const rank = <Key extends string>(world: GatewayWorld, read: (counts: GatewayWor
     .sort((a, b) => b.count - a.count)
     .map(({ key }) => key)
 
+const isLimit = (stage: GatewayStage | undefined): stage is 'address' | 'user' | 'global' =>
+  stage === 'address' || stage === 'user' || stage === 'global'
+
 /** Reports the main cause of failures, and as many reasons for not retrying as the caption has room for. */
 function describeFailures(run: GatewayRunState, completed: number): Caption {
   const { params, world } = run
   const [most = world.incident.stage, next] = rank<GatewayStage>(world, ({ failedAt }) => failedAt)
   // Once the backends have returned, their absence would lead too briefly to be read. A limit's caption mentions it.
-  const isLimited = !world.code && (next === 'address' || next === 'user' || next === 'global')
+  const isLimited = !world.code && isLimit(next)
   const stage = most === 'balancer' && isLimited && !describeBackends(run, most) ? next : most
   const cause = describeStage(run, stage)
   const reasons =
@@ -100,6 +108,8 @@ function describeFailures(run: GatewayRunState, completed: number): Caption {
   const figures = {
     completed,
     hurt: world.counts.failed,
+    total: world.counts.legitimate,
+    isByLimit: isLimit(stage),
     recentlyFailed: countInLastSecond(world, ({ failed }) => failed),
     isSlow: world.isSlow,
   }
