@@ -66,7 +66,8 @@ test('on a phone, the downside opens the trade-off, which follows the keyboard a
   await expect(page.getByTestId('guard')).toContainText(/held 9,9\d\d\stokens/)
   expect(await band.evaluate((box) => box.clientHeight)).toBe(height)
   await showFigure(page, 'Overview')
-  await expect(page.locator('.without-pictures')).not.toContainText(/\d\sallowed/)
+  // A step names its own request, which is no total.
+  await expect(page.locator('.without-pictures')).not.toContainText(/(?<!Request\s\d*)\d\sallowed/)
 
   // The table has the totals of its period, so the diagram has none of the whole run.
   await page.goto(
