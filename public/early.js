@@ -24,7 +24,15 @@ function preload(href) {
   })
 }
 
-/** Requests everything that the address needs for its first picture at once. The build writes the list. */
+/** Resolves when the files of these links have arrived. A second link to a file shares its request. */
+const waitForLinks = (selector) =>
+  Promise.all([...document.querySelectorAll(selector)].map(({ href }) => preload(href)))
+
+// Requests share the bandwidth equally, so each group waits for the one that is needed before it.
+const stylesheet = waitForLinks('link[as="style"]')
+const shell = waitForLinks('link[rel="modulepreload"]')
+
+/** Requests everything that the address needs for its first picture, once the poster can be drawn. The build writes the list. */
 function requestFirstFiles(extension = '') {
   // A lab's file without a fragment opens its Play.
   const file = /([^/]*?)(\.html)?$/.exec(location.pathname)[1]
@@ -35,15 +43,16 @@ function requestFirstFiles(extension = '') {
   const page = isPlay ? `${lab}/play` : lab
   if (!Object.hasOwn(pages, page)) return undefined
   const needed = pages[page].map((index) => files[index])
-  const arrival = Promise.all(needed.filter((file) => file.endsWith(extension)).map(preload))
-  // The connection would be idle while the first picture is drawn.
-  if (isPlay)
-    void arrival.then(() =>
-      columns
+  const preloadAll = (indexes) =>
+    Promise.all(
+      indexes
         .map((index) => files[index])
         .filter((file) => file.endsWith(extension))
-        .forEach(preload),
+        .map(preload),
     )
+  const arrival = stylesheet.then(() => preloadAll(pages[page]))
+  // The connection would be idle while the first picture is drawn.
+  if (isPlay) void Promise.all([arrival, shell]).then(() => preloadAll(columns))
   return { lab, needed, hasPicture: isPlay || isLesson }
 }
 
