@@ -60,12 +60,13 @@ describe.each(labsWithBreakingPoints)('%s', async (id) => {
     }
   })
 
-  test.runIf(lab.designSlot)('its reference design gets a limit', () => {
-    const designed = withDesign(lab, scenario, lab.designSlot?.reference ?? '')
-    const results = declared.points.slice(0, 2).map(({ key }) => searchValues({ ...loaded, scenario: designed }, key))
-    expect(results.filter(({ status }) => status === 'unfinished')).toEqual([])
-    expect(results.some(({ holds }) => holds)).toBe(true)
-  })
+  if (lab.designSlot)
+    test('its reference design gets a limit', () => {
+      const designed = withDesign(lab, scenario, lab.designSlot?.reference ?? '')
+      const results = declared.points.slice(0, 2).map(({ key }) => searchValues({ ...loaded, scenario: designed }, key))
+      expect(results.filter(({ status }) => status === 'unfinished')).toEqual([])
+      expect(results.some(({ holds }) => holds)).toBe(true)
+    })
 })
 
 test('a slow start is decided by the liveness probe’s period and threshold, and not by its unused delay', async () => {
