@@ -44,3 +44,16 @@ test('a value that holds by chance says so', async () => {
   const { dependsOn } = describeBreakingPoint(loaded.lab, searchValues(loaded, 'scatteredErrors'))
   expect(dependsOn).toContain('passed all 32 test runs can still fail by chance')
 })
+
+test('successes that are still in flight do not hide a series of errors', async () => {
+  const rule = { profile: 'setpoint', trip: 'consecutive', failuresToOpen: 5, arrivalRate: 15, serviceVariation: 0.2 }
+  // Among 1,800 independent results, five errors in a row have a chance of 37% at a rate of 20%, and of 2% at 10%.
+  expect(searchValues(await loadBreaker(rule), 'scatteredErrors').holds?.value).toBeLessThanOrEqual(0.1)
+})
+
+test('the same goes for a series of errors that ejects a backend', async () => {
+  const pool = { guard: 'outlier', errorsInRow: 5, mostEjected: 1, backends: 1, tries: 1, workers: 50 }
+  const loaded = await loadPlay('api-gateway', { ...pool, arrivals: 'even', arrivalRate: 10, serviceTime: 400 })
+  // Among 600 independent results, five errors in a row have a chance of 14% at a rate of 20%.
+  expect(searchValues(loaded, 'scatteredErrors').holds?.value).toBeLessThanOrEqual(0.1)
+})

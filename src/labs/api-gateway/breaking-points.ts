@@ -115,7 +115,7 @@ export const breakingPoints: LabBreakingPoints<GatewayParams> = {
       circumstances,
       whyNot: (values) => (values.serversDiffer && values.guard === 'nginx' ? SERVERS_DIFFER : whyNot(values)),
       caveats: ({ arrivalRate, backends, errorsInRow, guard, serviceTime, tries }) => [
-        'It assumes independent errors.',
+        'It assumes independent errors and random arrivals.',
         guard !== 'nginx' && describeColdStart(arrivalRate / backends, serviceTime, errorsInRow),
         tries > 1 && 'A request that times out or fails on every attempt counts against each backend that it tries.',
         guard === 'nginx'
@@ -124,6 +124,8 @@ export const breakingPoints: LabBreakingPoints<GatewayParams> = {
       ],
       range: () => [0.001, 1],
       testRun: (values) => ({
+        // With even arrivals, the slower successes of earlier requests would interrupt every series of errors.
+        set: { arrivals: 'poisson' },
         until: periodOf(values),
         failure: [{ probe: 'usable', atMost: 0 }],
         failureText: `${describeEmptyRotation(values)} within ${formatDuration(periodOf(values))}`,
