@@ -236,3 +236,25 @@ export const periodWith = (requests: number, rate: number): Millis =>
 export const describeColdStart = (rate: number, serviceTime: Millis, failures: number): string | false =>
   (rate * serviceTime) / 1000 >= failures &&
   'It is for a cold start at full load, in which errors return before the first success. Later, higher rates can hold.'
+
+/** The load on one backend, and the workers that serve it. */
+interface BackendLoad {
+  readonly arrivalRate: number
+  readonly arrivals: 'poisson' | 'even'
+  readonly serviceTime: Millis
+  readonly workers: number
+}
+
+/**
+ * Returns the spacing of arrivals for a test of scattered connection errors. These errors return at once, so with even
+ * arrivals the successes of earlier calls interrupt every series of them. Random arrivals make the results independent
+ * however long an error takes. A backend that is more than half busy keeps its spacing, or queueing would fail calls.
+ */
+export const arrivalsForErrors = ({ arrivalRate, arrivals, serviceTime, workers }: BackendLoad): 'poisson' | 'even' =>
+  workers >= workersFor(arrivalRate, serviceTime) ? 'poisson' : arrivals
+
+/** Returns the caveat that names what a test of scattered connection errors assumes about their order. */
+export const describeErrorOrder = (load: BackendLoad): string =>
+  arrivalsForErrors(load) === 'poisson'
+    ? 'It assumes independent errors and random arrivals.'
+    : 'It assumes independent errors that return at once, and evenly spaced calls.'

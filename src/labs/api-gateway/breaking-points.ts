@@ -1,7 +1,9 @@
 import { formatDuration, type Millis } from '../../base/units.ts'
 import {
+  arrivalsForErrors,
   atPhase,
   describeColdStart,
+  describeErrorOrder,
   type LabBreakingPoints,
   periodWith,
   roundDown,
@@ -69,6 +71,24 @@ const timeToEject = (values: GatewayParams): Millis =>
 const countsServerErrors = (values: GatewayParams): boolean =>
   values.guard !== 'nginx' || noRetryReason(values, 'error', 1, false, Infinity) === undefined
 
+/** Returns the settings with the arrival rate that each primary backend gets. */
+const perBackend = (values: GatewayParams): GatewayParams => ({
+  ...values,
+  arrivalRate: values.arrivalRate / countPrimaries(values),
+})
+
+function listErrorCaveats(values: GatewayParams): readonly (string | false)[] {
+  const { arrivalRate, backends, errorsInRow, guard, serviceTime, tries } = values
+  return [
+    describeErrorOrder(perBackend(values)),
+    guard !== 'nginx' && describeColdStart(arrivalRate / backends, serviceTime, errorsInRow),
+    tries > 1 && 'A request that times out or fails on every attempt counts against each backend that it tries.',
+    guard === 'nginx'
+      ? 'A server at its max_conns is unavailable too.'
+      : 'Active health checks, and ejection by success rate or failure percentage, can remove backends too.',
+  ]
+}
+
 export const breakingPoints: LabBreakingPoints<GatewayParams> = {
   calm: {
     ...Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`backend${index + 1}`, 'healthy'])),
@@ -91,7 +111,7 @@ export const breakingPoints: LabBreakingPoints<GatewayParams> = {
     arrivalRate: Math.min(8, roundDown(capacityOf(values) / 2)),
   }),
   sizeForLoad: (values) => ({
-    workers: Math.max(WORKERS, workersFor(values.arrivalRate / countPrimaries(values), values.serviceTime)),
+    workers: Math.max(WORKERS, workersFor(perBackend(values).arrivalRate, values.serviceTime)),
   }),
   configuredBy: ['guard'],
   points: [
@@ -114,18 +134,10 @@ export const breakingPoints: LabBreakingPoints<GatewayParams> = {
       settings: [...settings, 'openWait'],
       circumstances,
       whyNot: (values) => (values.serversDiffer && values.guard === 'nginx' ? SERVERS_DIFFER : whyNot(values)),
-      caveats: ({ arrivalRate, backends, errorsInRow, guard, serviceTime, tries }) => [
-        'It assumes independent errors and random arrivals.',
-        guard !== 'nginx' && describeColdStart(arrivalRate / backends, serviceTime, errorsInRow),
-        tries > 1 && 'A request that times out or fails on every attempt counts against each backend that it tries.',
-        guard === 'nginx'
-          ? 'A server at its max_conns is unavailable too.'
-          : 'Active health checks, and ejection by success rate or failure percentage, can remove backends too.',
-      ],
+      caveats: listErrorCaveats,
       range: () => [0.001, 1],
       testRun: (values) => ({
-        // With even arrivals, the slower successes of earlier requests would interrupt every series of errors.
-        set: { arrivals: 'poisson' },
+        set: { arrivals: arrivalsForErrors(perBackend(values)) },
         until: periodOf(values),
         failure: [{ probe: 'usable', atMost: 0 }],
         failureText: `${describeEmptyRotation(values)} within ${formatDuration(periodOf(values))}`,

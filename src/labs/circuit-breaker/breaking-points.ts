@@ -1,8 +1,10 @@
 import { formatCount, formatDuration, formatSetting, type Millis } from '../../base/units.ts'
 import {
+  arrivalsForErrors,
   atPhase,
   type BreakingPoint,
   describeColdStart,
+  describeErrorOrder,
   faultLasting,
   type LabBreakingPoints,
   periodWith,
@@ -424,7 +426,7 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       whyNot: whyNoEjection,
       maxHeld: (values) => (values.serviceTime < saturationTimeOf(values) ? Infinity : 0),
       caveats: (values, held) => [
-        held !== undefined && 'It assumes independent errors and random arrivals.',
+        held !== undefined && describeErrorOrder(values),
         warmUpOf(values) === 0 && describeColdStart(values.arrivalRate, values.serviceTime, fewestCallsToOpen(values)),
         !isOutlierDetection(values) && 'Retries inside the breaker lower the rate.',
         values.profile === 'resilience4j' && 'The rejections of a bulkhead or a rate limiter count as errors too.',
@@ -438,9 +440,8 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
         const backend = errorRate < 1 ? ' on a working backend' : ''
         return {
           // The injected errors are connection errors, so make the breaker count them, whichever kinds the user has it
-          // count. They return at once, so with even arrivals the successes of earlier calls would interrupt every
-          // series of errors. With random arrivals, results are independent however long an error takes to return.
-          set: { countsConnectionErrors: true, arrivals: 'poisson' },
+          // count.
+          set: { countsConnectionErrors: true, arrivals: arrivalsForErrors(values) },
           until: period,
           failure: [opening],
           control: needlessOpening,
