@@ -143,7 +143,7 @@ test('a question that does not suit the settings says why, and has no values', a
 })
 
 test('a breaker that never opens at this load is not said to withstand errors', async () => {
-  const loaded = await loadPlay('circuit-breaker', { profile: 'hystrix', minimumCalls: 20, arrivalRate: 0.5 })
+  const loaded = await loadPlay('circuit-breaker', { profile: 'hystrix', minimumCalls: 20, arrivalRate: 0.05 })
   expect(searchValues(loaded, 'scatteredErrors')).toMatchObject({
     status: 'inapplicable',
     reason: 'At this load, the breaker stays closed even if every call fails.',
