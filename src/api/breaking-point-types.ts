@@ -5,7 +5,7 @@ export interface BreakingPointOptions
     Omit<ExecutionOptions, 'jobs'> {
   /**
    * The result of `importConfig`, or its `settings`. If given, the search assumes a value for each setting, such as the
-   * load, that the import, the input and the `set` option all leave open.
+   * load, that neither the import, the scenario nor the `set` option specifies.
    */
   readonly imported?: ImportedConfig | Settings | undefined
   /** The playground's address, for the links. Default: `http://localhost:4173/`. */

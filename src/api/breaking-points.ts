@@ -94,7 +94,8 @@ export interface SearchedBreakingPoints {
 }
 
 /**
- * Searches breaking points with the settings at the request's end time or, if none was chosen, after its last action.
+ * Searches for breaking points, using the settings that the requested run has at its end time. If no end time was
+ * chosen, it uses the settings after the run's last action.
  */
 export async function searchRequest(request: RunRequest, execution: Execution): Promise<SearchedBreakingPoints> {
   const { hasChosenEnd, imported, lab, shared } = request

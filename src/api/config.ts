@@ -200,8 +200,8 @@ const listSources = ({ assumed = [], set, unread }: TextImport): ValueSources =>
 })
 
 /**
- * Returns the settings that a client must pass as `set` to turn the run `before` an import into the run `after` it: the
- * files' own settings, and any other in which the two runs differ at some time.
+ * Returns the settings that an API client must pass as `set` to reproduce an import: those from the files, and any
+ * other that differs at some time between the run `before` the import and the run `after` it.
  */
 export function listImportedSettings(before: RunRequest, after: RunRequest, imported: ParamValues): ParamValues {
   const { lab } = before

@@ -30,7 +30,7 @@ export function* findEarlyEnd(
 ): Resumable<EarlyEnd | undefined> {
   const { lab, shared } = request
   const until = planLookAhead(request, shared.scenario).presetEnd
-  // An imported mechanism replaces the preset's, so the effect that the preset demonstrates cannot be expected.
+  // After an import, do not wait for the effect that the preset demonstrates: the preset's mechanism was replaced.
   if (!request.imported && precedesEffect(request, run)) return { before: 'effect', until }
   if (run.now >= until || !lab.play || isHarmed(request, run)) return undefined
   const longer = startRun(lab, shared.scenario)

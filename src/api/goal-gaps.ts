@@ -92,8 +92,9 @@ function* reachOutcome(run: AnySimulation, times: Iterable<Millis>, budget: Budg
 }
 
 /**
- * Finds, for each goal, what its measurement misses. It replays the trial's first seed, and continues past the trial to
- * `shownEnd` (the end of the run that the user sees) and to the scenario's outcome.
+ * Finds what each goal's measurement overlooks, such as a miss that comes after the measured period. It replays the
+ * first measured seed, and continues to `shownEnd` (the end of the run that the user sees) and to the scenario's
+ * outcome.
  */
 export function* findGoalGaps(
   request: RunRequest,

@@ -16,11 +16,11 @@ export interface LoadedScenario {
   readonly shared: SharedScenario
   readonly notices: readonly string[]
   /**
-   * Where the scenario came from, if the user did not supply it. After an import, a `preset` contributes only its load
-   * and faults, and a `placeholder` contributes nothing.
+   * Where the scenario came from, if the user did not supply it. If a configuration is then imported, it keeps only the
+   * load and faults of a `preset`, and nothing of a `placeholder`.
    */
   readonly origin?: 'preset' | 'placeholder'
-  /** The settings that the import which gave this scenario could not read. */
+  /** If the scenario began as an imported configuration, the settings that the import could not read. */
   readonly unread?: readonly string[] | undefined
 }
 

@@ -158,7 +158,7 @@ export function* resolveRequest(
   const preset = findMatchingPreset(lab, scenario)
   const defaultValues = defaultTrial(lab, checked.shared.scenario, preset, false, fitted.needed)
   const isOpenEnded = !position && !endsAtStart && preset === undefined
-  // A builder system with no end time already runs on past its acts, so they need not extend the run here.
+  // Without an end time, a system from the builder runs on past its last action anyway, so do not extend its run.
   const lastOwnAct = isOpenEnded && isSystem(lab) ? 0 : (listOwnActs(lab, checked.shared.scenario).at(-1)?.at ?? 0)
   const usualEnd = lastOwnAct >= fitted.until ? defaultValues.until : fitted.until
   const end = position ?? { time: endsAtStart ? 0 : usualEnd, event: LAST_EVENT }
@@ -334,9 +334,10 @@ function describeDesign(lab: AnyLab, text: string): readonly string[] {
 }
 
 /**
- * Removes later changes to these settings from the acts. Otherwise a preset's action, or a slider change recorded in
- * the web app, would override them, and the goals would test the wrong value. Load and fault changes stay, unless the
- * trial applies them from the start. So does the schedule in a system's text.
+ * Removes timed changes to `settings` from a scenario's actions. Otherwise a preset's action, or a slider change
+ * recorded in the web app, would override the given values, and the goals would test the wrong ones. Changes to the
+ * load and faults stay, unless the measured runs apply them from the start. So do the changes that a system's YAML
+ * schedules.
  */
 function withoutTuning(lab: AnyLab, { scenario, trial }: SharedScenario, settings: Readonly<Record<string, unknown>>) {
   const tuning = new Set(listUserSettingChanges(lab, scenario))

@@ -55,8 +55,8 @@ export function listOwnActs(lab: AnyLab, scenario: Scenario): readonly PlannedAc
 }
 
 /**
- * Returns the trial's length. If a goal must hold for longer than both the trial and the printed run last, the trial is
- * extended by that duration, so that the goal can be met.
+ * Returns the length of the runs on which goals are measured, normally `trial`. If a goal must hold for longer than
+ * both those runs and the `printed` run last, its duration is added, so that the goal can be met.
  */
 export function fitGoalDurations(goals: readonly Goal[], trial: Millis, printed: Millis): Millis {
   const longest = Math.max(0, ...goals.map((goal) => goal.for ?? 0))

@@ -243,7 +243,10 @@ export function toPrintedRun(request: RunRequest): RunRequest {
   return { ...request, shared: { ...shared, position, scenario } }
 }
 
-/** Makes goals and comparisons last as long as the printed run, which may have run on until its system settled. */
+/**
+ * Extends the runs that measure goals and comparisons to the length of the printed run, which can continue past its
+ * planned end until the system settles.
+ */
 export function withPrintedLength(request: RunRequest, { simulation }: FinishedRun): RunRequest {
   const { shared, untilSettled } = request
   if (!untilSettled) return withTrialUntil(request, Math.max(shared.position.time, simulation.now))

@@ -1,5 +1,6 @@
-// Replays a system from the builder. Unlike a lab's replay (`explain/replays.ts`), a variant can have other services,
-// so it is compiled again and shares no checkpoint with the run. Its harm is weighed by workload, over several periods.
+// Replays a system from the builder with something changed, and measures the harm to each workload over several
+// periods. The changed system can have other services, so unlike a lab's replay (`explain/replays.ts`) it is compiled
+// again and shares no checkpoint with the original run.
 
 import type { Millis } from '../base/units.ts'
 import { labOf, SPEC } from '../contract/derive.ts'

@@ -48,7 +48,7 @@ interface Period {
 /** A status describes the second before it was measured. */
 const SECOND: Millis = 1000
 /**
- * The shortest recovery that ends an unhealthy period, unless a new fault follows it. Labs use `MIN_CALM` instead,
+ * How long a system must stay healthy for an unhealthy period to end, unless a new fault follows. Labs use `MIN_CALM`,
  * which does not suit a system: it is in playback time, and a system's status is measured only once per second.
  */
 const MIN_RECOVERY: Millis = 10_000

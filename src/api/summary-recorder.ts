@@ -16,7 +16,7 @@ import type { AnySimulation } from '../sim/simulation.ts'
 
 /**
  * Records the notable moments of a run for its summary, while the run plays once from its start. It observes the run
- * itself instead of a replay, as a story does, because a replay would double the time of every command.
+ * directly, because replaying it would double the time of every command.
  */
 export class SummaryRecorder {
   readonly #lab: AnyLab

@@ -47,7 +47,10 @@ export interface ScenarioInput {
   readonly tuning?: string
   /** Another run that the page shows, such as `{ kind: 'action', episode: 'kill 1' }`. It has no effect on results. */
   readonly otherRun?: Settings
-  /** The parameters that an import could not read. They block goals and breaking points until `set` gives them. */
+  /**
+   * The parameters that an import could not read. Goals and dependent breaking points are withheld until `set` has
+   * them.
+   */
   readonly unread?: readonly string[]
 }
 

@@ -1,4 +1,4 @@
-// Tells a client which imported settings could not be read and how to give them, and keeps goals from resting on them.
+// Tells a client which imported settings could not be read and how to supply them, and refuses goals until it has.
 import { getParam, type Setting } from '../contract/param.ts'
 import { describeUnread } from '../scenario/config/unread-text.ts'
 import { SetpointError } from './error.ts'
@@ -23,8 +23,8 @@ export function listUnreadWarnings(request: RunRequest): readonly string[] {
 }
 
 /**
- * Throws `SetpointError` if the request has goals that rest on a setting which an import could not read. Settings that
- * are `varied`, as in a sweep, do not count.
+ * Throws `SetpointError` if the request has goals while an imported setting could not be read. Settings that are
+ * `varied`, as in a sweep, do not count, because their imported values are not used.
  */
 export function requireReadSettings(request: RunRequest, varied: readonly string[] = []): void {
   const keys = request.unread.filter((key) => !varied.includes(key))
