@@ -133,8 +133,8 @@ function sortByPriority(markers: readonly TimelineMarker[]): readonly TimelineMa
 }
 
 /**
- * Lays out timeline markers when there is no room for all of them, the most important first. It uses the tight layout
- * only if the loose one would leave out a top-priority marker and the tight one would not.
+ * Lays out timeline markers when there is no room for all of them, the most important first. It packs them tightly only
+ * if that fits every top-priority marker and the usual spacing does not.
  */
 function packByPriority(markers: readonly TimelineMarker[], area: BandArea): Band[] {
   const sorted = sortByPriority(markers).slice(0, MAX_BANDS)

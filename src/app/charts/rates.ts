@@ -120,8 +120,9 @@ export function samplesToBars(samples: Samples, probes: readonly string[], min: 
 }
 
 /**
- * Appends a sample for the unfinished interval, so that the bars include the event at which the run is paused. The rest
- * of that interval is filled from the sample that drops out of the last bar, so that the bar keeps its full span.
+ * Appends a sample for the sampling interval in progress, so that a bar chart includes the event at which the run is
+ * paused. The part of that interval still to come is filled from the sample that drops out of the last bar, so that the
+ * bar covers as much time as the others.
  */
 export function withUnfinishedSample(samples: Samples, min: Millis): Samples {
   const { here, sinceLast, time } = samples

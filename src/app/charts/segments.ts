@@ -71,8 +71,8 @@ export function layoutStateSegments(
 const TRANSIENT_WIDTH = 4
 
 /**
- * Fixed-width segments for states that have no duration: warning states that were entered and left at the same
- * instant, such as a scaling action, and the state that was entered at `end`, as at a stop.
+ * Returns fixed-width timeline segments for states that have no duration: warning states that were entered and left at
+ * the same instant, such as a scaling action, and a state that was entered exactly at `end`, where the run is paused.
  */
 export function transientSegments(
   spans: readonly StateSpan[],

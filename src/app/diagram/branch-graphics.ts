@@ -9,7 +9,10 @@ export interface BranchGraphics {
 
 const size = (line: Element | undefined, name: string): number => Number(line?.getAttribute(name) ?? 0)
 
-/** Adds a background to each branch. A frame's four sides come first, then the dividers between branches. */
+/**
+ * Adds a background to each branch of a sequence diagram's block, such as `alt`. In the SVG, the four sides of the
+ * block's frame come first, then the dividers between branches.
+ */
 export function addBranchBackgrounds({ element, branches }: SvgSequenceBlock): readonly BranchGraphics[] {
   const [top, right, bottom, left, ...between] = element.querySelectorAll('.loopLine')
   const heights = [size(top, 'y1'), ...between.map((line) => size(line, 'y1')), size(bottom, 'y1')]

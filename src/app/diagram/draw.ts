@@ -32,7 +32,10 @@ export async function renderSvg(source: string, layout: LayoutName, place?: Grap
   return writeGraph(readGeometry(graph, laidOut.layout as LayeredLayout, svg))
 }
 
-/** The layout has only the corners of an edge. Mermaid fits its curve to the nodes' outlines when it writes the SVG. */
+/**
+ * Reads the geometry of a diagram that Mermaid has laid out. Edge paths come from its SVG, because the layout has only
+ * their corners: Mermaid fits the curves to the nodes' outlines when it writes the SVG.
+ */
 function readGeometry(graph: ParsedGraph, layout: LayeredLayout, svg: string): GraphGeometry {
   const drawing = new DOMParser().parseFromString(svg, 'image/svg+xml')
   const toEdge = (id: string): PlacedEdge => {
@@ -54,7 +57,10 @@ function readGeometry(graph: ParsedGraph, layout: LayeredLayout, svg: string): G
 
 const readNumbers = (path: string): number[] => (path.match(/-?[\d.]+/g) ?? []).map(Number)
 
-/** Extends a line, which ends at the base of its arrowhead, up to `gap` from the tip, where that head's path starts. */
+/**
+ * Extends an edge's SVG path, which ends at the base of its arrowhead, to `gap` short of the tip. The arrowhead's path,
+ * `head`, starts at that tip.
+ */
 function extendLine(line: string, head: string, gap: number): string {
   const [baseX = 0, baseY = 0] = readNumbers(line).slice(-2)
   const [x = 0, y = 0] = readNumbers(head)

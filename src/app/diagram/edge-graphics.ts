@@ -34,7 +34,7 @@ interface EdgeLabel {
 const PILL = { padding: PILL_PADDING, rx: 12 }
 const MESSAGE_PATCH = { padding: { x: 2, y: 0 }, rx: 4 }
 
-/** How far from the tip of its arrowhead a drawing's edge ends. */
+/** By kind of diagram, the distance in drawing units from the end of an edge's path to the tip of its arrowhead. */
 const gaps: Readonly<Record<DiagramDefinition['kind'], number>> = { machine: 0, flow: 4, sequence: 3 }
 
 /** Adds a hit area, arrowhead, breakpoint marker, label and count badge to an edge. */

@@ -13,7 +13,7 @@ export interface Arrangement extends Size {
 }
 
 const ARROWHEAD_LENGTH = 10
-/** Around the arrangement's area. */
+/** The empty border around a diagram with fixed positions, in drawing units. */
 const MARGIN = { machine: 8, flow: 4 }
 
 const centerOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
@@ -25,7 +25,7 @@ function toPath(points: readonly Point[]): string {
   return `M${[...shaft, head].map(formatPoint).join('L')}`
 }
 
-/** Returns a layout that puts everything where an arrangement has it, and shows the arrangement's whole area. */
+/** Returns a layout that uses the given positions instead of computing them, with a view box that covers their area. */
 export const createFixedLayout =
   ({ edges, height, nodes, start, width }: Arrangement): GraphLayout =>
   (graph) => {

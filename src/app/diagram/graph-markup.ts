@@ -33,7 +33,7 @@ export interface GraphGeometry {
   readonly edges: readonly PlacedEdge[]
 }
 
-/** The page expects a flowchart's edge to stop this far from its node. */
+/** The distance in drawing units between the end of a flowchart's edge and its node, which the arrowhead fills. */
 export const FLOWCHART_GAP = 4
 
 /** The vertical radius of a cylinder's lid. */
@@ -73,7 +73,7 @@ function writeHexagon({ width, height }: Size): SVGElement {
   return svgElement('polygon', { points: points.map(formatPoint).join(' ') })
 }
 
-/** The path starts at the left end of the lid, and goes around the lid before the body. */
+/** Draws a cylinder node. `level-fill.ts` relies on its path starting at the left end of the lid. */
 function writeCylinder({ width, height }: Size): SVGElement {
   const lid = lidRadius(width)
   const side = roundToTenth(height - 2 * lid)
@@ -93,7 +93,7 @@ function writeLabel({ id, label, valueAt }: PlacedEdge): SVGElement[] {
   return label ? [svgElement('g', moveTo(label), svgElement('g', attributes))] : []
 }
 
-/** Writes the markup that `parts.ts` reads. It has no text, styles or arrowheads, because the page adds them. */
+/** Writes a graph as bare SVG shapes for `parts.ts` to read. The page adds the text, styles and arrowheads. */
 export function writeGraph({ viewBox, groups, nodes, edges }: GraphGeometry): RenderedSvg {
   const layers = [
     groups.map((group) => svgElement('g', { class: 'cluster', 'data-id': group.id }, writeRect(group, group))),

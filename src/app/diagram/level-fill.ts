@@ -7,7 +7,7 @@ export function addLevelFill(
 ): (level: number) => void {
   const fill = svgElement('path', { class: 'd-fill' })
   cylinder.after(fill)
-  // The path starts at the left end of the lid, one vertical radius below the top.
+  // Read the lid's vertical radius from the cylinder's path, which starts that far below the top.
   const radius = Number(/,([\d.]+)/.exec(cylinder.getAttribute('d') ?? '')?.[1])
   const arc = `a${width / 2} ${radius} 0 0`
   let shown = 0

@@ -1,7 +1,7 @@
 import type { MermaidConfig } from 'mermaid/slim'
 import { FONT_SIZE, type LayoutName } from './drawing-options.ts'
 
-/** To the left and right of a sequence diagram, in drawing units. */
+/** The empty space to the left and right of a sequence diagram, in drawing units. */
 export const SEQUENCE_MARGIN = 8
 
 /** Returns Mermaid's layout configuration. Colours come from `drawing.css`. */
@@ -13,13 +13,13 @@ export function mermaidConfig(source: string, layout: LayoutName) {
   // Three participants leave width to spare on a phone.
   const phoneMargin = participants.length === 3 ? 80 : 12
   return {
-    // A theme also sets the padding of shapes.
+    // Mermaid's colours are not used, but its theme also sets the padding of shapes.
     theme: 'base',
     curve: 'basis',
     securityLevel: 'strict',
     themeVariables: { fontSize: `${FONT_SIZE}px` },
     state: { ...spacing, minNodeWidth: 120 },
-    // Without `inheritDir`, a group that no edge leaves is rotated.
+    // Without `inheritDir`, Mermaid rotates a subgraph that has no edge to the outside.
     flowchart: {
       ...spacing,
       minNodeWidth: 40,

@@ -11,14 +11,14 @@ export interface MermaidDiagram {
   layOut(): { readonly laidOut: LaidOut; readonly svg: string }
 }
 
-/** Mermaid reserves the space that text takes when the page draws it. */
+/** Gives Mermaid the page's text measurements, so that it reserves the space that a label takes when drawn. */
 const measurer: NonNullable<InitializeConfig['measurer']> = {
   id: 'page',
   width: (text) => measureText(text),
   metrics: () => ({ ascent: lineHeight, descent: 0, lineHeight }),
 }
 
-/** Only an extension is given the layout of a diagram. */
+/** The most recent layout. Mermaid passes it only to plugins, so the `read-layout` plugin saves it here. */
 let latest: LaidOut | undefined
 
 const mermaid = createMermaid()

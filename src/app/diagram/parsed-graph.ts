@@ -32,16 +32,16 @@ export interface ParsedGraph {
   readonly edges: readonly ParsedEdge[]
 }
 
-/** By Mermaid's name for a flowchart's shape. */
+/** Maps Mermaid's names for flowchart shapes to the outlines that the page draws. */
 const OUTLINES: Readonly<Record<string, Outline>> = { hexagon: 'hexagon', cylinder: 'cylinder', round: 'pill' }
 
 const readFlowchart = ({ direction, edges, subgraphs, vertices }: FlowModel): ParsedGraph => ({
   isFlowchart: true,
   direction,
   nodes: [
-    // Graphviz breaks ties by this order.
+    // The order of the nodes matters, because Graphviz breaks ties by it.
     ...subgraphs.toReversed().map(({ id, title }): ParsedNode => ({ id, label: title, outline: 'box', isGroup: true })),
-    // An edge that starts at a subgraph also declares a vertex with its id.
+    // Skip vertices that are really subgraphs: Mermaid also declares a vertex for a subgraph at which an edge starts.
     ...vertices
       .filter(({ id }) => !subgraphs.some((subgraph) => subgraph.id === id))
       .map(({ id, text, type = '' }) => ({

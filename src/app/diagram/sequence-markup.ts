@@ -13,7 +13,7 @@ type Statement = SequenceModel['statements'][number]
 const GAP = 7
 /** How far an arrow reaches below its start. */
 const ARROW_DEPTH = { straight: 5, toSelf: 25 }
-/** The space that a participant's message to itself takes, besides the margin. */
+/** The width, in drawing units and without the margin, of the loop for a participant's message to itself. */
 const LOOP_WIDTH = 40
 
 /** The rows written so far. A row is a message, the header of a branch or the end of a frame. */
@@ -25,7 +25,7 @@ interface Stack {
   rowCount: number
 }
 
-/** Appends a row. `toMermaid` derives the same id from the row's position in the source. */
+/** Appends a row to a sequence diagram. Its id is its index, as in the Mermaid source that `toMermaid` writes. */
 function addRow(stack: Stack, height: number): { readonly id: string; readonly top: number } {
   const row = { id: `i${stack.rowCount}`, top: stack.top }
   stack.top += height + GAP
@@ -81,7 +81,10 @@ function writeStatements(stack: Stack, statements: readonly Statement[]): void {
   }
 }
 
-/** Mermaid's bounds include the control points of a loop, which lie well outside its curve. */
+/**
+ * Finds a sequence diagram's right edge. Mermaid's own bounds are too wide, because they include the control points of
+ * a self-message's curve.
+ */
 const findRightEdge = ({ participants, fragments, messages }: SequenceLayout): number =>
   Math.max(
     ...[...participants, ...fragments, ...messages.flatMap(({ label }) => label ?? [])].map(

@@ -7,8 +7,8 @@ import { createTransitionEmphasis } from './transitions.ts'
 
 /**
  * Returns a pure function that decides which arrows and states a diagram highlights in a frame. `offset` is the index
- * of the diagram's first part. A single `path` (from stepping or Send one) or a `subject` (from the guide) replaces the
- * usual highlights.
+ * of the diagram's first transition or edge among all of the lab's. The usual highlights are replaced by `path` (one
+ * event or request that the user follows) or `subject` (what the guide is explaining), if given.
  */
 export function createEmphasis(
   name: string,

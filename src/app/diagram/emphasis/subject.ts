@@ -3,8 +3,8 @@ import type { Subject } from '../diagram-frame.ts'
 import { type Arrow, type Emphasis, listFeaturedArrows, WIDTH } from './marks.ts'
 
 /**
- * Reduces a diagram's highlights to one event: the subject's arrow (or else the latest), and the states that are
- * current or still cause trouble. A flowchart that shows shares of its traffic is returned unchanged.
+ * Reduces a diagram's highlights to the event being explained: its arrow (or else the latest arrow), and the states
+ * that are current or still cause trouble. A flowchart that shows traffic percentages is returned unchanged.
  */
 export function singleOut(
   emphasis: Emphasis,

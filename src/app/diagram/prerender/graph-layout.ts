@@ -16,7 +16,7 @@ import type { Line } from './route-cost.ts'
 /** Sizes in the header of a composite state. */
 const HEADER = { mark: 32, gaps: 24, timer: 58, height: 25 }
 const START_DOT: Size = { width: 14, height: 14 }
-/** Around the whole drawing. */
+/** The empty border around the whole drawing, in drawing units. */
 const MARGIN = 4
 
 /** Returns a layout that puts each label on its own arrow. It reports the arrows that it cannot draw clearly. */
@@ -81,14 +81,14 @@ function minStateWidth({ id, parent }: ParsedNode, { direction, edges }: ParsedG
   return Math.min(170, Math.max(92, ...widths))
 }
 
-/** The lid takes two of its radii above the text, and the curved bottom one below. */
+/** Measures a cylinder node. Its lid adds two vertical radii above the text, and its curved bottom adds one below. */
 function measureCylinder(label: string): Size {
   const lines = labelLines(label)
   const width = Math.max(40, ...lines.map((line) => measureText(line))) + 9
   return { width, height: lines.length * 17.6 + 11.4 + 3 * lidRadius(width) }
 }
 
-/** The states of one level have one height. */
+/** Measures a node from its label. In a state machine, sibling states all get the same height. */
 function measureNode(node: ParsedNode, graph: ParsedGraph, hints: LayoutHints): Size {
   if (node.outline === 'dot') return START_DOT
   if (node.outline === 'cylinder') return measureCylinder(node.label)

@@ -13,7 +13,7 @@ import { LabCard } from './LabCard.tsx'
 const loadSearchBox = () => afterFirstPicture(() => import('../../features/site/search/SearchBox.tsx'))
 const SearchBox = lazyComponent('The search', loadSearchBox, { fallback: <div className="filter">Loading…</div> })
 
-/** A lab that the list does not describe must be loaded for its title and question. */
+/** Whether the catalog lacks the title and question of some lab, which must then be loaded to get them. */
 const HAS_UNLISTED_LABS = listLabs([]).some(({ group }) => group === 'more')
 
 /** The home page: a running lab, the two ways to start (learn, or check your own system), and the lab catalog. */

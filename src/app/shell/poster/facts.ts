@@ -17,9 +17,7 @@ export interface DiagramFacts {
    * key ''.
    */
   readonly presets: Readonly<Record<string, readonly string[]>>
-  /**
-   * By earlier format version, the diagram's settings whose preset or default values have changed since that version.
-   */
+  /** For each earlier link format version, the diagram's settings whose preset or default values have changed since. */
   readonly earlier?: Readonly<Record<string, readonly string[]>>
   /** For each action that affects the diagram, the settings that it changes there. */
   readonly acts: Readonly<Record<string, readonly string[]>>

@@ -49,7 +49,7 @@ export function findChangedSettings(
   const changed = [
     ...edited,
     ...(earlier ?? []),
-    // A saved link without a preset states every setting itself, so no preset's changes apply.
+    // A saved link without a preset states every setting itself, so no preset's values apply.
     ...(preset === '' && query.has('s') ? [] : (facts.presets[preset] ?? [])),
     ...acts.split(/\W+/).flatMap((word) => (Object.hasOwn(facts.acts, word) ? facts.acts[word]! : word)),
   ]

@@ -60,7 +60,7 @@ export const openInPlayItem = (lab: AnyLab, onSelect: () => void): MenuItem => (
   onSelect,
 })
 
-/** The tool that collects runs, lessons and walkthroughs into a talk. */
+/** The menu item for sequences, which collect runs, lessons and walkthroughs into a talk. */
 export const sequencesItem: MenuItem = {
   key: 'sequences',
   label: 'Sequences',

@@ -244,8 +244,8 @@ function getPhase({ scenario, position }: Frame, expected: ActiveStep, target: P
 }
 
 /**
- * Makes a run that came from Undo or a link the lesson step's own, if the step's controls or cases can produce that
- * run. Returns false if they cannot, in which case the run counts as changed.
+ * Treats a run that came from Undo or a link as the learner's input to the lesson step, if the step's controls or
+ * practice cases can produce that run. Returns false if they cannot, in which case the run counts as changed.
  */
 function adoptInput(active: ActiveStep, frame: Frame): boolean {
   const found = active.step.case && active.lesson.sizingSteps?.find(frame.scenario)

@@ -84,7 +84,7 @@ export function saveRunForEntry(entryId: string, run: SavedRun): void {
   if (!storeText(name, toText(runs), tab)) storeText(name, toText({ [entryId]: run }), tab)
 }
 
-/** Encodes a run with its whole text, to be stored. */
+/** Encodes a run for browser storage, with the comments of its design or system: as a link, or as JSON if too long. */
 export function encodeRun(shared: SharedScenario): string {
   const link = encodeWholeLink(shared)
   return link.length > MAX_LINK_LENGTH ? serializeScenarioFile(shared) : link

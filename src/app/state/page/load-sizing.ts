@@ -1,4 +1,5 @@
-// Resizes an import's assumed backend when the user changes the load. The rule loads with the lab's breaking points.
+// Resizes the backend that an import assumed, whenever the user changes the load. The lab's rule for this is loaded on
+// demand, with its breaking points.
 import type { ParamValue, ParamValues } from '../../../contract/param.ts'
 
 interface LoadSizing {

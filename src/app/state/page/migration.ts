@@ -1,5 +1,5 @@
-// Converts the runs that releases up to 0.12.0 stored in a browser tab. There, a comparison of settings had the kind
-// `tuning` and held the timed setting changes that it had replaced. Those changes become an undo step.
+// Converts the runs that releases up to 0.12.0 stored in a browser tab. In those, a comparison of settings had the kind
+// `tuning`, and kept the timed setting changes that it had removed from the run. Those changes become an undo step.
 import * as v from 'valibot'
 import { isRecord } from '../../../base/json.ts'
 import { sortActs, withSettings } from '../../../scenario/scenario.ts'
@@ -10,8 +10,8 @@ const values = v.record(v.string(), v.union([v.number(), v.string(), v.boolean()
 const replacedSchema = v.object({ params: values, acts: v.array(v.object({ at: v.number(), set: values })) })
 
 /**
- * The earlier field with the replaced timed changes. It stays stored until the run opens, since reading it needs the
- * lab.
+ * The old field with the timed setting changes that a comparison had removed. It stays in storage until the run opens,
+ * because reading it needs the lab.
  */
 export const earlierFields = { replacedSettings: v.optional(v.unknown()) }
 

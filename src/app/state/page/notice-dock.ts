@@ -4,8 +4,8 @@ import { create } from 'zustand'
 export const useNoticeDock = create<{ readonly dock: HTMLElement | null }>(() => ({ dock: null }))
 
 /**
- * Whether the guide bar is mounted. If so, it shows the offer to cause the next transition, which is otherwise a
- * notice.
+ * Whether the guide bar is mounted. When stepping finds no further transition, the bar then offers an action that
+ * causes one. Without the bar, that offer is a notice.
  */
 export const useIsOfferInGuide = create<boolean>()(() => false)
 

@@ -134,8 +134,8 @@ export function listSendersSettings(session: Session): readonly string[] {
 }
 
 /**
- * Returns the acts that this visitor did not make: those `scheduled` by a task, a lesson step, a test or a search, and
- * those `received` in a link.
+ * Returns the run's actions that this user did not make: those `scheduled` by a task, a lesson step, a test or a
+ * search, and those `received` in a link.
  */
 export function listOthersActs(): Record<'scheduled' | 'received', readonly PlannedAct[]> {
   const { active, formerActs = [] } = useLesson.getState()

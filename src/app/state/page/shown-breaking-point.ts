@@ -25,8 +25,8 @@ export function selectShownBreakingPoint(session: Session): ReceivedScenario | u
 /** Selects the user's run that the shown test run has replaced. The recipient of a link has none. */
 export function selectReplacedRun(session: Session): UndoStep | undefined {
   const lab = selectTestRun(session)?.scenario.lab
-  // Parse only the options: parsing whole links here would evict the open link's cached result, whose identity
-  // components rely on.
+  // Parse only the links' options. Parsing whole links would evict the open link from the cache, and components rely on
+  // that cached object staying the same.
   const isOwn = ({ received = '' }: UndoStep): boolean => {
     const { question, shows, test } = parseDisplayOptions(received)
     return (test ?? shows ?? question) === undefined

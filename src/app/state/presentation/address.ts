@@ -67,7 +67,8 @@ function readBookmarkIndex(text: string, count: number): { index: number; proble
 }
 
 /**
- * Returns the address of the slide that a link opens. Without `slide`, a lesson opens at the step numbered by `lesson`.
+ * Returns the address of the slide that a link opens. If a lesson's link has no `slide` option, its `lesson` option
+ * gives the number of the step to open.
  */
 function readSlide(link: string, topic: Topic | undefined): string | undefined {
   const query = readQuery(link)
@@ -124,7 +125,7 @@ export function findOpeningSlide(
   const own = slides.filter((each) => each.topic === topic)
   if (slide === undefined) return { index: slides.indexOf(own[0]!) }
   const opened = topics[topic]
-  // An old address in an incident is converted here, because its beats were not yet known when `readSlide` ran.
+  // Convert an old link's slide number only now, because the incident's steps were unknown when `readSlide` ran.
   const address = opened?.kind === 'incident' && opened.chapters?.length ? migrateBeatSlide(opened, slide) : slide
   const found = findSlide(own, address)
   if (found) return { index: slides.indexOf(found) }

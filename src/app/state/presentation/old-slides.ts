@@ -1,4 +1,5 @@
-// Converts a link's `slide`, as releases up to 0.14.0 wrote it, to today's address. The tables never change.
+// Converts the `slide` option in links of releases up to 0.14.0 to today's slide addresses. The tables here describe
+// those releases, so they never change.
 
 import { findFirstBeat } from '../run/walkthrough/chapters.ts'
 import type { IncidentTopic } from './slide.ts'
@@ -71,7 +72,9 @@ export const migrateLessonSlide = (lab: string, slide: string): string =>
 export const migrateRunSlide = (slide: string | undefined): string | undefined =>
   slide === '2' ? HANDOVER_ADDRESS : slide
 
-/** In old links, slide numbers counted a summary of an incident: at most this many beats, ending with its last beat. */
+/**
+ * Old links numbered the slides of an abridged incident, which had at most this many steps (beats), including the last.
+ */
 const SUMMARY_LENGTH = 7
 
 /**
@@ -88,7 +91,8 @@ export function migrateBeatSlide({ chapters = [] }: IncidentTopic, slide: string
     const beat = Math.min(Number(second), chapters[place]?.beats.length ?? 1) - 1
     return addresses[findFirstBeat(chapters, place) + beat] ?? slide
   }
-  // Spread the summary's numbers evenly over all beats. The comparison and the closing slide still come last.
+  // The old numbers counted an abridged list of beats, so spread them evenly over the full list. The comparison and the
+  // closing slide still come last.
   const omitted = Math.max(0, findFirstBeat(chapters, chapters.length) - SUMMARY_LENGTH)
   return addresses[place + Math.floor(omitted * Math.min(1, place / (SUMMARY_LENGTH - 1)))] ?? slide
 }

@@ -1,5 +1,5 @@
-// Slide addresses, the values of a link's `slide` option. An address stays valid when other steps gain or lose slides,
-// or when a story tells other beats.
+// Slide addresses, the values of a link's `slide` option. An address names a lesson step or a time instead of a slide
+// number, so that it stays valid when other slides are added or removed.
 import type { Chapter } from '../../../worker/protocol.ts'
 import type { Slide } from './slide.ts'
 
@@ -11,12 +11,12 @@ export const RUN_ADDRESS = '1'
 export const HANDOVER_ADDRESS = 'handover'
 const COMPARISON_ADDRESS = 'comparison'
 
-/** `rule-2` is the second slide of the step `rule`. */
+/** Returns the address of a lesson step's slide: `rule-2` is the second slide of the step `rule`. */
 export const toStepAddress = (key: string, index: number): string => `${key}-${index + 1}`
 
 /**
- * Lists the addresses of an incident's beats, ending with its comparison. `5300ms` is the beat at that time, and
- * `5300ms-2` a second one at the same time.
+ * Lists the addresses of an incident's slides, one for each narrated moment (beat) and then the comparison. `5300ms` is
+ * the beat at that time, and `5300ms-2` a second one at the same time.
  */
 export function listBeatAddresses(chapters: readonly Chapter[]): readonly string[] {
   const times = chapters.flatMap(({ beats }) => beats.map(({ position }) => Math.round(position.time)))
@@ -37,8 +37,8 @@ function findNearestBeat(slides: readonly Slide[], address: string): Slide | und
 }
 
 /**
- * Finds the slide that an address names, among those of one topic. A step's key names its first slide, and any time
- * names the nearest beat.
+ * Finds the slide with an address. A lesson step's key alone selects that step's first slide, and a time selects the
+ * slide whose event is nearest to it.
  */
 export const findSlide = (slides: readonly Slide[], address: string): Slide | undefined =>
   slides.find((slide) => slide.address === address) ??
@@ -46,7 +46,8 @@ export const findSlide = (slides: readonly Slide[], address: string): Slide | un
   findNearestBeat(slides, address)
 
 /**
- * Chooses a fallback for an address that matches no slide: the last slide of its step, or the topic's last or first.
+ * Chooses a fallback for an address that matches no slide: the last slide of the lesson step that it names, or else the
+ * last or first of all `slides`.
  */
 export function findSubstitute(slides: readonly Slide[], address: string): Slide | undefined {
   const key = address.replace(/-\d+$/, '')

@@ -89,7 +89,7 @@ interface Stop {
   readonly passages: readonly Passage[]
 }
 
-/** Shows the runs of a lesson's steps. Unlike the lesson itself, it records nothing. */
+/** Shows the runs of a lesson's steps in a presentation. Unlike the lesson itself, it records no progress. */
 export class StepRuns {
   #step: LessonStep | undefined
   #stopBaseline: (() => void) | undefined

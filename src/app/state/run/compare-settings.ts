@@ -129,8 +129,8 @@ export function swapRuns(): void {
 }
 
 /**
- * Replaces both compared runs with a test incident, played to `time`, as one undo step. `incident` already has the
- * user's settings.
+ * While settings are compared, replaces both runs with a test incident, played to `time`, as one undo step. `incident`
+ * already has the user's settings.
  */
 export function showIncident(incident: Scenario, time: Millis): void {
   const shown = getPlayState()

@@ -37,8 +37,7 @@ export function selectShownComparison(session: Session): Comparison {
 export const useIsPaired = (): boolean => useSession((session) => selectShownComparison(session).kind !== 'none')
 
 /**
- * If one of the incidents that test the compared settings is on screen, goes back to the user's own run with the
- * present settings.
+ * If a comparison of settings is showing a test incident, returns to the user's own run and keeps the current settings.
  */
 function returnToOwnRun(comparison: Comparison = NO_COMPARISON): void {
   const session = useSession.getState()

@@ -12,7 +12,7 @@ import { useSession } from '../session/session.ts'
 import { selectView } from '../storage/preferences.ts'
 import { type OpenOptions, varyRun } from './run.ts'
 
-/** Whether a run already shows what an example's tab is about, so that the tab need not open the example. */
+/** Whether a run already demonstrates what a view is about, so that the view's tab need not open its example run. */
 function showsSubject(
   lab: AnyLab,
   example: string,
@@ -46,7 +46,7 @@ const openingOf = (lab: AnyLab, preset: string): Partial<OpenOptions> => ({
 const getOrigin = (lab: AnyLab): Partial<OpenOptions> =>
   findExampleOrigin(lab, useSession.getState().past) ?? openingOf(lab, PLAY)
 
-/** Leaves a view's example and returns to the user's own run, as one undo step. */
+/** Leaves the example run that a view's tab opened, and returns to the user's own run, as one undo step. */
 export function leaveExample(lab: AnyLab, view = ''): void {
   const origin = getOrigin(lab)
   varyRun('leaving the example', () => ({ ...origin, view }))

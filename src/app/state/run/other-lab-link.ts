@@ -3,8 +3,8 @@ import { withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import { toImportLink } from './show-breaking-point.ts'
 
 /**
- * Encodes the run of the same imported file in another lab, for the `also` option in the link of `own`. The link's
- * `ties` name the settings that follow changes to `own`.
+ * Encodes a link to the run that the same imported file gives in another lab. It goes in the `also` option of the link
+ * to `own`, and its `ties` option names the settings that must follow changes to `own`.
  */
 export function toOtherLabLink(own: FileSettings, other: FileSettings): string {
   const { assumed, lab, params, unread } = other

@@ -23,12 +23,12 @@ const isPast = ({ time, event }: Position, to: Position): boolean => time > to.t
 const isAt = (position: Position, to: Position): boolean => hasReached(position, to) && !isPast(position, to)
 
 /**
- * Whether an owner's stop is part of the run itself: a pause point or an end. Such a stop applies only while no other
- * feature controls playback, and seeking to it counts as reaching it.
+ * Whether a feature's stop is part of the run itself, as a lesson's pause point or a clip's end is. Such a stop applies
+ * only while no other feature controls playback, and seeking to it counts as reaching it.
  */
 const belongsToRun = (owner: PlayerOwner): boolean => isPausePointOwner(owner) || isEndOwner(owner)
 
-/** The last turn has the player. Each of the others gets it back when those after it have ended. */
+/** A stack of the features that want to control playback. The last one controls it, until it is released. */
 const turns: Turn[] = []
 
 function publish(): void {
@@ -52,7 +52,7 @@ class Turn {
     return this.#ended.signal
   }
 
-  /** Hands the player back to its previous owner. */
+  /** Returns control of playback to the feature that had it before. */
   release(): void {
     if (this.signal.aborted) return
     turns.splice(turns.indexOf(this), 1)
@@ -66,7 +66,7 @@ class Turn {
     publish()
   }
 
-  /** Sets the stops to which the `index` of `move` refers. */
+  /** Sets the positions at which playback pauses. The `index` option of `move` refers to this list. */
   setStops(stops: readonly PlayerStop[]): void {
     this.#update({ stops })
   }
@@ -112,9 +112,9 @@ class Turn {
   }
 
   /**
-   * Lets the user control playback, but pauses once at each stop. The turn ends after the last stop, unless that stop
-   * is the end of a clip or a received incident. A run that is already paused at a stop, as after a reload, has reached
-   * it.
+   * Lets the user control playback, but pauses once at each stop. Control is released after the last stop, unless that
+   * is the end of a clip or of a received link's incident. A run that is already paused at a stop, as after a reload,
+   * counts as having reached it.
    */
   pauseAtEach<Stop extends Required<PlayerStop>>(stops: readonly Stop[], onArrive?: (stop: Stop) => void): void {
     const follow = (isPlayedHere: boolean, canArrive: boolean): void => {
@@ -133,7 +133,9 @@ class Turn {
     if (turns.at(-1) === this) follow(playing, !playing)
   }
 
-  /** Heads for the next stop that the run has not passed. Returns that stop if the run has just arrived there. */
+  /**
+   * Aims playback at the next stop that the run has not passed. Returns that stop if the run has just arrived there.
+   */
   #follow(isPlayedHere: boolean, canArrive: boolean): PlayerStop | undefined {
     const { frame, playing } = useSession.getState()
     const { destination, index: latest, owner, status, stops } = this.state
@@ -156,12 +158,14 @@ class Turn {
     return undefined
   }
 
-  /** Lets playback continue past the end stop, but keeps the turn, so that the stop applies again after a rewind. */
+  /**
+   * Lets playback continue past the end of a clip or incident, but keeps control, to pause there again after a rewind.
+   */
   #passEnd(): void {
     if (this.state.destination) this.#update({ index: 0, status: 'ready', destination: undefined })
   }
 
-  /** A pause point is computed while the run plays, so playback can have passed it. */
+  /** Jumps back to a pause point. It is computed while the run plays, so playback may already have passed it. */
   async #rewind(to: Position): Promise<void> {
     this.#isRewinding = true
     await jumpTo(to)
@@ -171,7 +175,7 @@ class Turn {
 
 export type { Turn }
 
-/** Takes the player from its present owner, who gets it back on `release` or when `signal` aborts. */
+/** Gives a feature control of playback, until it calls `release` or `signal` aborts. The previous one then resumes. */
 export function takePlayer(owner: PlayerOwner, signal?: AbortSignal): Turn {
   const turn = new Turn(owner)
   if (isPausePointOwner(owner)) findPausePointTurn()?.release()

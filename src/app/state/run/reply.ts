@@ -29,8 +29,8 @@ interface OwnChanges {
   /** Whether the recipient has changed a setting of the mechanism during the run. */
   readonly isMechanismChanged: boolean
   /**
-   * The run to compare with: one without the recipient's latest change to a load or fault setting or, for settings that
-   * restart the run, one with the sender's values.
+   * The run to compare with. It lacks the recipient's latest change to a load or fault setting. If the recipient
+   * changed settings that restart the run, it has the sender's values instead.
    */
   readonly other: OtherRun | undefined
 }
@@ -47,7 +47,7 @@ const findOwnChanges = rememberLast((lab: AnyLab, scenario: Scenario, received: 
     ({ acts, control, kind }) => kind === 'setting' && !isTunable(lab, control) && acts.some((index) => isOwn[index]),
   )
   if (!episode) return { isMechanismChanged, other: undefined }
-  // If the recipient only ended the sender's change, such as by lowering the load again, leave out only that ending.
+  // If the recipient only reversed the sender's change, such as by lowering the load again, omit only that reversal.
   const onlyEnd = !episode.out.some((index) => isOwn[index])
   return { isMechanismChanged, other: { kind: 'action', episode: episode.key, ...(onlyEnd && { onlyEnd }) } }
 })

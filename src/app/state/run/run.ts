@@ -374,7 +374,7 @@ export function appliesFromStart(name: string): boolean {
   return getSettingsComparison(session) !== undefined && isTunable(session.lab!, name)
 }
 
-/** During Compare settings, applies `values` from the start of the run. Otherwise does nothing and returns false. */
+/** While two settings are compared, applies `values` from the start of the run. Otherwise it only returns false. */
 function applyFromStart(values: ParamValues): boolean {
   const { lab } = useSession.getState()
   const { scenario, comparison, furthest } = getPlayState() ?? {}

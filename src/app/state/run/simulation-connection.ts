@@ -235,7 +235,8 @@ function viewAt({ position, end, hint, underway, params, step }: Frame, before: 
   const span = widenForConclusion(usual, now, hint)
   const least = isFreePlay(before.lab, before.preset) ? PLAY_AXIS * getPresetSpeed(before) : 0
   const stop = selectGuideTarget(before)
-  // When the guide concludes, recompute the time range from scratch, so that all of its steps are in view.
+  // When the guide concludes, recompute the charts' time range from scratch, so that all of the guide's steps are in
+  // view.
   const hasConcluded = hint?.period !== undefined && before.frame?.hint?.period === undefined
   const next = followingRange(hasConcluded ? undefined : view, {
     now,

@@ -5,12 +5,12 @@ import type { Position, Stop } from '../../../worker/protocol.ts'
 const PAUSE_POINT_OWNERS = ['scenario', 'lesson', 'preview'] as const
 
 /**
- * The features whose only stop is the end of what they show, and applies again after a rewind. `segment` is a
- * `RunClip`.
+ * The features that pause only at the end of what they show, and pause there again after a rewind. `segment` plays a
+ * `RunClip`, and `received` the incident in a shared link.
  */
 const END_OWNERS = ['segment', 'received'] as const
 
-/** `reproduction` is Make it happen, and `comparison` is Watch both. */
+/** The features that can control playback. `reproduction` is the “Make it happen” button, `comparison` “Watch both”. */
 export type PlayerOwner =
   | (typeof PAUSE_POINT_OWNERS)[number]
   | (typeof END_OWNERS)[number]
@@ -21,10 +21,11 @@ export type PlayerOwner =
   | 'comparison'
 
 /**
- * - `loading`: the stop is being looked for, or jumped to.
- * - `moving`: playback leads to the stop.
- * - `held`: the user has paused a move on its way.
- * - `ready`: the run stands at the stop.
+ * The progress of a move to a position where playback pauses (a stop).
+ * - `loading`: the stop is being computed, or the run is jumping to it.
+ * - `moving`: the run is playing towards the stop.
+ * - `held`: the user paused before the stop was reached.
+ * - `ready`: the run is paused at the stop.
  */
 export type PlayerStatus = 'loading' | 'moving' | 'held' | 'ready'
 
@@ -43,7 +44,6 @@ export interface PlayerState {
   readonly destination?: Position | undefined
 }
 
-/** The part of the session that the selectors read. */
 interface WithPlayer {
   readonly player: PlayerState | undefined
 }
@@ -68,6 +68,6 @@ export function selectGuideTarget({ player }: WithPlayer): Stop | undefined {
   return selectGuideStop({ player }) ?? (player.stops.find(({ position }) => position === player.destination) as Stop)
 }
 
-/** Selects the index of the walkthrough's beat that is shown, or being moved to. */
+/** Selects the index of the walkthrough step that is on screen, or that playback is moving to. */
 export const selectBeatIndex = ({ player }: WithPlayer): number =>
   player?.owner === 'walkthrough' ? Math.max(0, player.index) : 0

@@ -308,7 +308,7 @@ export const selectGuide = ({ borrowing }: Session): Guide | undefined =>
 export const selectSubject = (session: Session): Walkthrough['subject'] =>
   selectWalkthrough(session)?.subject ?? selectGuideStop(session)?.beat
 
-/** Whether the run is paused at a stop of the guide, or at a beat of the walkthrough. */
+/** Whether the guide or the walkthrough has paused the run to explain an event. */
 export const selectIsAtStop = (session: Session): boolean =>
   !session.playing && (selectSubject(session) ?? selectGuideStop(session)) !== undefined
 

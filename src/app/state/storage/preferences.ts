@@ -59,7 +59,7 @@ const stored = optionalFields<Preferences>({
   guideOpen: v.boolean(),
   leftWidth: v.number(),
   rightWidth: v.number(),
-  // Earlier releases could also store the Why tab here, which falls back to the charts.
+  // Earlier releases could also store the Why tab here. That value falls back to the charts.
   resultsTab: v.fallback(v.picklist(resultsTabs), 'charts'),
   evening: v.boolean(),
   eveningStop: v.number(),

@@ -43,10 +43,10 @@ function Question({ lab, name }: { readonly lab: AnyLab; readonly name: string }
   )
 }
 
-/** The ID of a blocked result whose inputs should scroll into view once its lab has opened. */
+/** The ID of a breaking point whose inputs for unreadable settings should scroll into view once its lab has opened. */
 let wanted: string | undefined
 
-/** Brings a result's question into view as soon as it is shown. */
+/** Scrolls to a breaking point's inputs for settings that an import could not read, as soon as they are shown. */
 export function revealQuestion(id: string): void {
   wanted = id
 }
@@ -61,7 +61,7 @@ interface UnreadSettingsProps {
 /** Shows an input for each setting that an import could not read and that a breaking point's result depends on. */
 export function UnreadSettings({ id, lab, names }: UnreadSettingsProps) {
   const questions = useRef<HTMLDivElement>(null)
-  // Until the search is done, other results can still appear above this one.
+  // Scroll again when the search is done, because until then other results can appear above this one.
   const isSettled = useBreakingPoints(({ status }) => status === 'done')
   useEffect(() => {
     if (wanted !== id) return

@@ -69,7 +69,7 @@ async function loadSizingRule(): Promise<void> {
     const given = Object.keys(params).filter((key) => !assumed.includes(key))
     return sizeBackend(lab, declared, params, given)
   })
-  // A reload loses the record of which values the rule set. Applying the rule again rebuilds that record.
+  // A reload forgets which values came from resizing the assumed backend, so resize it again to record them.
   const session = useSession.getState()
   const own = selectOwnSettings(session)
   if (own) followLoad(lab.id, own, selectReceivedScenario(session)?.assumed ?? [])
@@ -139,8 +139,8 @@ export function followSettings(): () => void {
   followers += 1
   update()
   let timer: ReturnType<typeof setTimeout> | undefined
-  // Check after a timeout: a run still counts as opening when its first frame arrives, and a paused run sends no
-  // second.
+  // Check in a later task, because a run still counts as opening when its first frame arrives, and a paused run sends
+  // no further frame.
   const updateSoon = (): void => {
     clearTimeout(timer)
     timer = setTimeout(update)

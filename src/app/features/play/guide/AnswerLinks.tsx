@@ -6,7 +6,8 @@ import { LABS_LINK } from '../../site/navigation/labs-link.ts'
 import { findNextLab } from './path.ts'
 
 /**
- * The links shown with the guide's conclusion: more of this lab or, if no lab follows, the course and the lab catalog.
+ * The links below the guide's conclusion. They lead to more of this lab or, if no lab follows, to the course and the
+ * lab catalog.
  */
 export function AnswerLinks({ lab }: { readonly lab: AnyLab }) {
   if (!findNextLab(lab.id))

@@ -29,8 +29,8 @@ function playWithoutStops(): void {
 }
 
 /**
- * Whether the run is between the guide's first and last pause for an action. The guide bar then keeps showing its
- * sentence, so that the layout does not shift between pauses.
+ * Whether the run is between the first and the last of the pauses with which the guide explains an action. The guide
+ * bar then keeps showing its sentence, so that the layout does not shift between pauses.
  */
 function selectIsAmongStops(session: Session): boolean {
   const { player, playing } = session

@@ -26,7 +26,10 @@ export interface Prompt {
 
 const findOffer = ({ notices }: Session): Notice | undefined => notices.find(({ key }) => key === 'fault-offer')
 
-/** If stepping found no further transition, returns the prompt that says so and offers an action that causes one. */
+/**
+ * If the user stepped forward and no state transition came, returns a prompt that says so and offers an action that
+ * would cause one.
+ */
 export function readOffer(session: Session): Prompt | undefined {
   const offer = findOffer(session)
   if (!offer) return undefined
@@ -53,7 +56,7 @@ function readEnding(lab: AnyLab, session: Session, { answeredAt, isCompared }: E
     : { text: 'Now replay the same incident for comparison.', label: `See it without ${name}`, action: 'compare' }
 }
 
-/** Returns the guide's next action, or undefined if the run does not follow the lab's hint. */
+/** Returns the guide bar's next instruction, or undefined if the run is not following the lab's guided steps. */
 export function readPrompt(lab: AnyLab, session: Session, ending: Ending, isStacked = false): Prompt | undefined {
   const progress = selectHintProgress(session)
   const steps = lab.play?.hint?.steps
@@ -93,7 +96,7 @@ function takeStep(): void {
 function openNextLab(lab: AnyLab): void {
   const next = findNextLab(lab.id)
   journey.isUnderway = next !== undefined
-  // The home page takes a configuration of any format.
+  // If no lab follows, go to the home page's import section, which accepts a configuration of any format.
   location.assign(next ? playLink(next.id) : CHECK_LINK)
 }
 

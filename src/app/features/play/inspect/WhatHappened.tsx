@@ -6,7 +6,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { ChapterList } from '../walkthrough/ChapterList.tsx'
 import { preloadWalkthrough, showWalkthrough } from '../walkthrough/load.tsx'
 
-/** Lists the chapters of the latest incident below the Why panel's answer. The user can replay from any line. */
+/** Lists each action of the latest incident and what followed it, in the Why panel. Any line can be replayed. */
 export function WhatHappened() {
   const why = useSession((state) => state.why)
   const hasIncident = useSession(({ frame }) => frame?.hasIncident === true)

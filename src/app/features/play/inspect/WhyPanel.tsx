@@ -43,8 +43,8 @@ interface WhyPanelProps {
 }
 
 /**
- * Explains the selected transition, or else the step or the caption: a few sentences, what happened, and then the guard
- * and the causes.
+ * The panel that explains the selected transition, or else the event or caption on screen. It shows a few sentences,
+ * the course of the incident, and then the transition's guard and the events that caused it.
  */
 export default function WhyPanel({ lab, offersReproduction = false, offersLog = false }: WhyPanelProps) {
   const isInWalkthrough = useIsInWalkthrough()

@@ -19,7 +19,8 @@ const narrator = new Narrator()
 const WHY_DELAY = 12_000
 
 /**
- * Lists the notes for screen readers. After a fault, it adds a shortcut to Why, whose button is many Tab presses away.
+ * Lists the notes for screen readers. After a fault, one of them says how to skip to the Why panel, whose button is
+ * many Tab presses away.
  */
 function listNotes({ frame, borrowing, lab, playing, speed }: Session): ReadonlyMap<string, string> {
   const sinceFault = (frame?.position.time ?? 0) - (frame?.scenario.acts[0]?.at ?? Infinity)

@@ -1,8 +1,8 @@
 import { useCompareInStage } from '../../../state/page/compare-in-stage.ts'
 
 /**
- * Shows a link recipient's Compare button while the one in the hint is scrolled out of view, and otherwise its
- * children.
+ * Shows the Compare button for the recipient of a link, while the original above the controls is scrolled out of view.
+ * Otherwise it renders its children.
  */
 export function CompareButton({ children }: React.PropsWithChildren) {
   const compare = useCompareInStage((state) => state.compare)

@@ -25,7 +25,7 @@ interface MoreViewsProps {
   readonly lab: AnyLab
   /** The views that have a tab beside the menu. A slide has no tabs, and its button is only an icon. */
   readonly tabs?: readonly ViewTab[]
-  /** The results and controls that a phone has no room for. They come before the views. */
+  /** Menu items for the results and controls that do not fit on a phone. They are listed before the views. */
   readonly results?: readonly MenuItem[]
   readonly onOpen?: () => void
 }

@@ -60,7 +60,7 @@ export function VisualTabs({ lab, tab, views, visual }: VisualTabsProps) {
     openTab(lab, part ? overview.key : key.slice(OTHER.length))
     showVisual(part?.key ?? 'diagram')
   }
-  // A lab without breaking points gets no such tab, because it would contain only the sweep button.
+  // A lab without breaking points gets a Sweep item instead, because its tab would contain only the sweep button.
   const limits: MenuItem = labsWithBreakingPoints.includes(lab.id)
     ? {
         key: 'breaking-points',
@@ -75,7 +75,7 @@ export function VisualTabs({ lab, tab, views, visual }: VisualTabsProps) {
         note: 'Find the limit of a setting',
         onSelect: () => openDialog({ shown: 'sweep' }),
       }
-  // These two controls are below the settings, out of sight on a phone. A walkthrough has neither.
+  // Add menu shortcuts for two controls that are below the settings, and so out of sight on a phone.
   const shortcuts: MenuItem[] = []
   if (without)
     shortcuts.push({

@@ -3,8 +3,8 @@ import { useSession } from '../../../state/session/session.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 
 /**
- * The tabs of the results, the selected one, and the `panel` that is shown. The log is a panel of Why's tab.
- * Run details has a tab while it is open, and while an invariant is violated.
+ * Returns the tabs of the results column, the selected tab, and the `panel` to show. The event log is a panel within
+ * the Why tab. The Run details tab exists only while it is open or an invariant is violated.
  */
 export function useResultsTabs() {
   const preferred = usePreferences(({ resultsTab = 'charts' }) => resultsTab)

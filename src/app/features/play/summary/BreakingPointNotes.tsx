@@ -49,7 +49,7 @@ export function ImportedRun({ lab, scenario }: ReceivedScenario & { readonly lab
   )
 }
 
-/** Says which breaking point the run tests, below the message of its link if it has one. */
+/** The note above a test run: which breaking point it tests, and the sender's message if it came from a link. */
 export function ShownTestRun(testRun: ReceivedScenario) {
   return (
     <Note title={testRun.message && `“${testRun.message}”`} text={<TestVerdict {...testRun} />}>

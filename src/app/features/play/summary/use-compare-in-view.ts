@@ -1,11 +1,12 @@
-// On a phone, scrolling to a setting moves the hint behind the pinned stage. Its Compare button is then shown in the
-// stage instead, so that it is still in view after the user changes the setting.
+// On a phone, scrolling to a setting moves the note with the Compare button behind the pinned figures (the stage). The
+// button is then shown in the stage instead, so that it is still in view after the user changes the setting.
 import { useEffect } from 'react'
 import { type CompareOffer, useCompareInStage } from '../../../state/page/compare-in-stage.ts'
 import { useLayout } from '../../../ui/layout.ts'
 
 /**
- * Moves the Compare button to the stage while the hint is partly hidden. Returns the style that hides it in the hint.
+ * Moves the Compare button to the pinned figures while its usual place is partly hidden. Returns the style that hides
+ * the original button.
  */
 export function useCompareInView(compare: CompareOffer | undefined): React.CSSProperties | undefined {
   const isWatched = useLayout() === 'phone' && compare !== undefined

@@ -21,7 +21,7 @@ import { getPendingOpenCommand } from '../../../state/run/simulation-connection.
 import { useComparison } from '../../../state/session/other-run.ts'
 import { getSettingsComparison, useSession } from '../../../state/session/session.ts'
 
-/** The results so far of Compare settings for the current change of settings. */
+/** The results that the Compare settings panel has so far for the current pair of settings. */
 interface TradeOffState {
   readonly change?: SettingChange
   readonly verdict?: Verdict

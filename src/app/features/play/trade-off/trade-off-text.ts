@@ -19,9 +19,10 @@ function nameFault(lab: AnyLab, { fault, name }: TestIncident): string {
 }
 
 /**
- * Returns a phrase that names the test in which a downside was measured. The user's own incident is named only if
- * another `shown` downside has the same metric. A load other than the user's is stated, because it can reverse the
- * result. Values that the page chose are called "a separate test", so that they are not mistaken for the user's.
+ * Returns a phrase that names the test in which a setting's downside was measured. It names the user's own incident
+ * only if another of the `shown` downsides has the same metric. It states a load other than the user's, because that
+ * can reverse the result. A fault or load that the page chose is called "a separate test", so that it is not mistaken
+ * for the user's.
  */
 export function describeRuns(lab: AnyLab, downside: Downside, shown: readonly (Downside | undefined)[]): string {
   const { incident, isOutlier } = downside

@@ -11,7 +11,7 @@ interface OtherRunButtonProps {
   readonly onClick: () => void
 }
 
-/** Opens a comparison, and is named after the title that its other run will have: "Compare without “Backend down”". */
+/** A button that compares the user's run with a variant, and is labelled after it: "Compare without “Backend down”". */
 export function OtherRunButton({ other, time, onClick }: OtherRunButtonProps) {
   const lab = useSession((session) => session.lab)
   const scenario = useSession(({ frame }) => frame?.scenario)

@@ -12,7 +12,9 @@ const FINAL_PAUSE: Millis = 2000
 export const CLIP_LENGTH: Millis = 10_000
 /** How long a clip goes on after its last beat. */
 const TAIL: Millis = 2000
-/** How long a clip of a comparison of settings plays on towards the present, because its verdict may still change. */
+/**
+ * The playback time that a clip comparing two settings covers, if the run is that long, since its verdict can change.
+ */
 const COMPARISON_LENGTH: Millis = 30_000
 
 /**

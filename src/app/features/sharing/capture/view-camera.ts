@@ -16,9 +16,9 @@ const FOOTER_HEIGHT = 28
 const NARROW_FOOTER_HEIGHT = 46
 
 /**
- * Nothing moves or scrolls, and buttons are left out, with the other controls and hints that `data-picture="out"`
- * marks. They keep their room, so that nothing else shifts. A button that also shows something, such as a message, a
- * chosen option or the other run's title, looks plain.
+ * CSS for capturing the page as an image. It stops animations, and hides scrollbars, buttons and anything marked
+ * `data-picture="out"`. Hidden elements keep their room, so that nothing shifts. A button that also carries
+ * information, such as a message or a chosen option, stays but is drawn as plain text.
  */
 const IMAGE_STYLES = `
 *, ::before, ::after { animation: none !important; transition: none !important; scrollbar-width: none !important }

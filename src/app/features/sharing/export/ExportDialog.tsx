@@ -65,7 +65,7 @@ interface ConfigurationExportProps extends Omit<ExportDialogProps, 'onClose'> {
   readonly all: readonly Exporter<Params>[]
 }
 
-/** Returns the user's own settings, also while a breaking point's test run has replaced some. */
+/** Returns the user's own settings, even while a breaking point's test run is showing other values. */
 function useOwnSettings(lab: AnyLab): ParamValues {
   const { values } = useSettings(lab)
   const session = useSession()

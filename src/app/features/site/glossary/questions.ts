@@ -91,7 +91,7 @@ export function listenForQuestions(
     const touched = event.pointerType === 'touch' ? findTouched(event, target, lab, finder) : undefined
     const subject = findSetting(target) ?? touched ?? findMarkedTerm(target)
     isRepeat = open?.by === 'press' && open.element === subject?.element && open.term === subject.term
-    // Action buttons are pressed often, so a button's term is explained only until the button has been used.
+    // Action buttons are pressed often, so show the glossary note for a button's term only until its first use.
     const isKnown = subject?.action && usedButtons.has(subject.action)
     // A second tap closes the note. It also acts only on a button that says what it does.
     pressed = isKnown || (isRepeat && target.closest(LABELLED_BUTTONS)) ? undefined : subject

@@ -139,7 +139,8 @@ export function findValueTerm(event: MouseEvent, finder: TermFinder): ExplainedE
 }
 
 /**
- * Finds a glossary term in the lab's title while the definition is hidden. The term's note also offers "Switch lab".
+ * Finds the glossary term under the pointer in the lab's title, if the mechanism's definition is hidden. The title is
+ * also the lab switcher, so the term's note offers "Switch lab".
  */
 export function findTitleTerm(event: MouseEvent, finder: TermFinder): ExplainedElement | undefined {
   const action = (event.target as Element).closest('[data-play] .switcher')

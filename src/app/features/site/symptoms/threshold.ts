@@ -50,7 +50,10 @@ function canSimulate(symptomCase: SymptomCase): boolean {
 
 const outcomes: Readonly<Record<SymptomVerdict, Outcome>> = { fine: 'held', caution: 'unclear', failed: 'broke' }
 
-/** Searches from the user's own value, so the threshold never contradicts the verdict. */
+/**
+ * Finds the input value at which a symptom appears. The search starts at the user's own value, so that the result never
+ * contradicts the verdict for that value.
+ */
 export async function findThreshold(measured: MeasuredCase, runSweep: SweepRunner): Promise<SymptomThreshold> {
   const { field } = measured.symptom.threshold
   const values = listCandidates(measured)

@@ -24,8 +24,8 @@ export interface Ending {
 const UNFINISHED: Ending = {}
 
 /**
- * Updates the guide's ending for the latest frame. Rewinding clears a conclusion that has not been shown yet. One that
- * has been shown stays until the run has no actions.
+ * Updates the state of the guide's last step for the latest frame. Rewinding clears a conclusion that has not been
+ * shown yet. One that has been shown stays until the run has no actions.
  */
 function advance(ending: Ending, session: Session): Ending {
   const { comparison, frame } = session
@@ -48,7 +48,7 @@ subscribeToRun((session, before) => {
   useEnding.setState((ending) => advance(isAnotherRun ? UNFINISHED : ending, session), true)
 })
 
-/** Opens the run without the mechanism that the hint is about. */
+/** Compares the user's run with the same run without the mechanism that the guide is about. */
 export function showComparison(lab: AnyLab): void {
   const { frame } = useSession.getState()
   const optional = lab.play?.hint?.optionalMechanism

@@ -51,7 +51,10 @@ export const useWalkthrough = create<WalkthroughState>()(() => SEARCHING)
 
 const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches
 
-/** Steps through an incident's beats. It never edits the run, or plays it beyond the furthest time already reached. */
+/**
+ * Steps through the narrated moments (beats) of an incident. It never edits the run, or plays it beyond the furthest
+ * time already reached.
+ */
 class Walkthrough {
   readonly #lab: AnyLab
   readonly #borrowing: BorrowedRun

@@ -22,7 +22,7 @@ export function arrangeStage(lab: AnyLab, signal: AbortSignal): void {
   selectView(lab.id, findView(lab, useSession.getState().preset))
   signal.addEventListener('abort', () => {
     if (resultsTab) setPreferences({ resultsTab })
-    // If the user plays on from a beat, the Why panel stays closed, because it explained a different instant.
+    // If the user continues the run from the walkthrough, do not reopen the Why panel, which explained another instant.
     const isContinued = signal.reason === 'edit' || signal.reason === 'takeover'
     usePanels.setState({ visual, isExpanded, isWhyOpen: isWhyOpen && !isContinued })
   })

@@ -49,7 +49,8 @@ function showChallenge(challenge: string): void {
 }
 
 /**
- * Describes the running scenario, and offers its fault or its challenge. Hidden while part of the system is selected.
+ * Describes the builder's running scenario, with a button for its fault or its challenge. Hidden while part of the
+ * system is selected.
  */
 export default function Introduction({ lab }: { readonly lab: AnyLab }) {
   const running = useSession((state) => findPreset(lab, state.preset))
