@@ -103,7 +103,7 @@ async function execute(
   else if (args.shows === 'yaml') ended = success(specOfLab(request.lab))
   else if (args.shows === 'link') ended = success(`${linkOf(request, args, imported.settings)}\n`)
   else ended = await simulate(argv, labs, undefined, imported, onProgress, isTerminal, onFinding)
-  // A search prints its own assumptions and warnings.
+  // A search for breaking points prints its own assumptions and warnings, so do not repeat them.
   const warnings =
     args.prints === 'breaking-points'
       ? []

@@ -41,8 +41,8 @@ const listAncestors = (folder: string): readonly string[] =>
   dirname(folder) === folder ? [folder] : [folder, ...listAncestors(dirname(folder))]
 
 /**
- * Returns the folder at which a diff's paths start, since `git apply` rejects one with `..`. It is the current folder
- * if that has all the files, or else their repository, or else their nearest common folder.
+ * Returns the folder that a diff's paths are relative to, since `git apply` rejects a path with `..`. It is the current
+ * folder if that has all the files, or else their repository, or else their nearest common folder.
  */
 function findPatchRoot(files: readonly EditedFile[]): string {
   const hasAll = (folder: string): boolean => files.every((file) => contains(folder, file))

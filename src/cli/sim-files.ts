@@ -6,7 +6,7 @@ import { decodeText, EncodingError } from '../scenario/encoding.ts'
 import { quoteUntrusted, sizeLimitNotice } from '../scenario/notice.ts'
 import { UsageError } from './sim-arguments.ts'
 
-/** A file is not UTF-8 text. */
+/** The error for an input file that is not UTF-8 text. */
 export class FileEncodingError extends UsageError {
   override readonly cause: EncodingError
 
