@@ -8,8 +8,8 @@ import type { RowRole } from './timeline.ts'
 /** A run at one instant of an incident. A beat sees nothing later, so it cannot tell the future. */
 export interface Instant<P extends Params, World> extends RunState<P, World> {
   /**
-   * The world just before the chapter's action. Totals count from it, so that an action is not blamed for older harm.
-   * For a model with `closeBatch`, it is the world just after the action.
+   * The model's state just before the action that is being narrated. Totals count from here, so that the action is not
+   * blamed for older harm. For a model with `closeBatch`, it is the state just after the action.
    */
   readonly before: World
   /** When the chapter began. */

@@ -1,5 +1,6 @@
-// Decides whether two runs differ by more than chance. Labs and systems share the rule for counts, and differ only in
-// how many standard deviations they ask for. Sweeps, Compare settings and `--versus` share the rule for seeds.
+// Decides whether two runs differ by more than chance. One test compares two counts: labs and the builder's systems
+// both use it, with different numbers of standard deviations. Another compares results over several seeds, for sweeps,
+// Compare settings and `--versus`.
 
 /**
  * Returns the largest difference between two counts of random events that chance explains. A count's variance is about

@@ -17,7 +17,7 @@ export interface PressWording extends ControlWording {
   readonly happened: string
 }
 
-/** The phrases that describe an act. It declares all of them or none; without them, explanations use its label. */
+/** The phrases that explanations use for an action. Declare all or none: without them, the action's label is used. */
 export interface ActWording extends Partial<PressWording> {
   /** Replacement phrases for an act that targets one object, keyed by the argument that identifies the object. */
   readonly aimedAt?: Readonly<Record<string, (target: number) => Partial<PressWording>>>

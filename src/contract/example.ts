@@ -15,7 +15,7 @@ export interface ViewExample<P extends Params = Params> {
   readonly settings?: readonly (keyof P & string)[]
   /** Whether the user's run with these settings already shows what the view is about, so the example need not open. */
   isShownBy?(params: Values<P>): boolean
-  /** Set if the view has nothing to show for Play's run until the user has caused the example's fault there. */
+  /** Set if the view has nothing to show for the user's run in Play until the user has caused the example's fault. */
   readonly needsFault?: true
 }
 

@@ -32,8 +32,8 @@ export interface Reasoning<P extends Params = Params> {
   /** Describes the state at the time of the question, if it has changed since the event. */
   readonly present?: string | undefined
   /**
-   * Says why callers are harmed, if `rule` only describes the mechanism's response. Why quotes it after the recovery,
-   * following "During the incident:".
+   * Says why callers are harmed, if `rule` only describes the mechanism's response. After the recovery, the Why panel
+   * quotes it following "During the incident:".
    */
   readonly harmReason?: string | undefined
   /** The key of the figure that the caption reports. If it is set, replays test the causes against it first. */

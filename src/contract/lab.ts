@@ -100,8 +100,8 @@ export interface Diagram<P extends Params, World> extends Scoped {
   /** Key of a choice parameter that selects the node or client to follow. It is shown above the diagram. */
   readonly chooser?: string
   /**
-   * Whether stepping should stop at this part of the diagram when `event` takes it. A flowchart with several kinds of
-   * traffic uses this to stop only at the kind shown. By default, stepping stops at every part.
+   * Whether single-stepping should stop when `event` takes this edge or transition (`part`). A flowchart with several
+   * kinds of traffic uses this to stop only for the kind shown. By default, stepping stops at every one.
    */
   readonly follows?: (params: Values<P>, part: string, event: unknown) => boolean
   readonly highlight: (world: World, params: Values<P>, now: Millis) => Highlight
@@ -263,7 +263,9 @@ export interface Lab<
   /** What Why says about the lab's captions and events. For any other, it gives the arrow's reason. */
   readonly explanations?: readonly Explanation<NoInfer<P>, NoInfer<World>, NoInfer<Event>>[]
   readonly presets: readonly Preset<P>[]
-  /** What each change of a released preset or default replaced. Stored links and files still run with it. */
+  /**
+   * The earlier values of presets and defaults that changed after a release, so that old links and files run as before.
+   */
   readonly presetHistory?: readonly EarlierInputs[]
   readonly invariants: readonly Invariant<P, World>[]
   readonly warnings?: readonly Warning<P>[]

@@ -91,7 +91,8 @@ export interface ChoiceParam<Key extends string = string> extends Common {
    */
   readonly shorthand?: boolean
   /**
-   * A plural noun, such as "periods", for the settings that an option implies, if they are only some of its settings.
+   * A plural noun, such as "periods", for the settings that choosing an option also sets. Give it if those are only
+   * some of the option's settings.
    */
   readonly impliedNoun?: string
   /** Adapts an option's implied settings to the current ones, such as a quorum to the cluster size. */
@@ -135,7 +136,7 @@ export const isCode = (design: string): boolean =>
 /** Returns the maximum length of a design of this kind. */
 export const maxLengthOf = (design: string): number => (isCode(design) ? MAX_CODE_LENGTH : MAX_DESIGN_LENGTH)
 
-/** Drops the prose of a Markdown text that is too long for a design, because only its diagrams count. */
+/** If a Markdown design exceeds the length limit, removes its prose, because only its diagrams affect the run. */
 export const shortenDesign = (design: string): string =>
   design.length <= MAX_DESIGN_LENGTH || isCode(design) ? design : blankProse(design)
 

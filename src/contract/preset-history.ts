@@ -5,8 +5,8 @@ import type { ParamValues } from './param.ts'
 import type { EarlierInputs, PlannedAct, PresetInputs } from './preset.ts'
 
 /**
- * Lists the values that presets and defaults have lost since a format version. The newest change comes first, so that
- * applying the entries in order ends with that version's values. Without a version, the list is empty.
+ * Lists the changes to presets and defaults since a format version, each with the values that it replaced. The newest
+ * comes first, so that applying them in order ends with that version's values. Without a version, the list is empty.
  */
 export const listChangesSince = ({ presetHistory = [] }: AnyLab, version = Infinity): readonly EarlierInputs[] =>
   presetHistory.filter(({ until }) => until >= version).sort((a, b) => b.until - a.until)

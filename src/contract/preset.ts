@@ -76,7 +76,7 @@ export interface PresetInputs {
   readonly acts: readonly PlannedAct[]
 }
 
-/** The values that a change of presets or defaults replaced. */
+/** The values that presets and defaults had before a release changed them. */
 export interface EarlierInputs {
   /** The last format version that had these values. */
   readonly until: number

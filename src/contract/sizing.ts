@@ -18,8 +18,8 @@ export interface SizingRule<P extends Params = Params> {
   /** Teaches the rule with the example's settings, in at most 280 characters. */
   readonly text: string
   /**
-   * The times that the slides of `text` show in the example's run at its limit. The last slide plays to `end`, and the
-   * earlier ones are paused at `start`.
+   * The times at which the slides of `text` show the worked example, run at its limit. The last slide plays to `end`,
+   * and the earlier ones are paused at `start`.
    */
   readonly textTimes: { readonly start: Millis; readonly end: Millis }
   /** The rule in words: "initial delay + (failure threshold − 1) × period". */
@@ -35,8 +35,8 @@ export interface SizingRule<P extends Params = Params> {
   /** States a case's settings. With `question`, it may have 280 characters. */
   readonly situation: string
   /**
-   * A phrase with the settings that `working` uses, placed between "With" and a slide's question: "a TTL of {ttl} and
-   * …".
+   * A phrase that states the settings which the `working` formula uses, such as "a TTL of {ttl}". A slide puts it
+   * between "With" and its question.
    */
   readonly given: string
   readonly question: string

@@ -221,7 +221,8 @@ export interface Exporter<P extends Params> extends Scoped {
    */
   readonly otherSyntax?: RegExp
   /**
-   * For editing an imported file: for each setting, the values that other settings need before the format can state it.
+   * For editing an imported file: by setting, the values that other settings must have before this format can express
+   * it, as an HPA's stabilization window needs `behavior`.
    */
   readonly requires?: Readonly<Record<string, ParamValues>>
   /**

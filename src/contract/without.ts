@@ -23,8 +23,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
    */
   readonly read: (world: World, params: Values<P>, now: Millis) => number
   /**
-   * Reads how much of the total is work that is still waiting, if `read` includes any. A period that starts now does
-   * not subtract this part, so that work which fails later counts towards that period.
+   * Reads how much of the total is work that is still waiting, if `read` includes any. That part is left out of a
+   * period's starting total, so that work which fails during the period counts towards it.
    */
   readonly waiting?: (world: World, params: Values<P>, now: Millis) => number
   /** Set if the metric is a duration in milliseconds. Absent for a count, whose noun is in `text`. */
@@ -44,9 +44,12 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly shortfallText?: string
   /** The clause for requests that have not succeeded yet, used while all are still in flight and none has failed. */
   readonly pendingText?: string
-  /** For a total that can include overdue work, the clause that Why uses while it includes none: "{n} reads failed". */
+  /** For a total that can include overdue work: the Why panel's clause while nothing is overdue, "{n} reads failed". */
   readonly settledText?: string
-  /** For such a total whose `text` omits overdue work, the clause for Why and the last beat while it includes some. */
+  /**
+   * For a total whose `text` does not mention overdue work: the clause that explanations use while some is overdue,
+   * "{n} deliveries were missed or overdue".
+   */
   readonly overdueText?: string
   /**
    * For a metric that counts missing successes, the count of actual failures. The missing successes include pending
@@ -173,8 +176,8 @@ export interface ComparisonSpec<P extends Params = Params, World = unknown> {
   /** Further metrics, which are reported only when two runs differ in a setting or an action. */
   readonly effects?: Readonly<Record<string, Figure<P, World>>>
   /**
-   * An extra fault for Compare settings to test, for a main setting that matters only under a lasting fault which the
-   * lab's first screen does not offer. `name` completes a phrase after "with".
+   * An extra fault under which to compare two settings. Declare it if a main setting matters only under a lasting fault
+   * that the lab's first screen does not offer. `name` follows the word "with" in a sentence.
    */
   readonly furtherFault?: { readonly name: string; readonly set: ParamValues }
   /**
@@ -298,7 +301,7 @@ export const toFailuresKey = (key: string): string => `${key}.failures`
 
 /** Returns the smallest difference that matters between two values of a metric. */
 export function marginOf({ margin = 1, isNoisy }: Pick<Figure, 'margin' | 'isNoisy'>, a: number, b: number): number {
-  // Small counts give a poor estimate of their own variance, so use the larger count, or at least the margin, for both.
+  // A small count gives a poor estimate of its own variance, so use the larger count, or at least the margin, for both.
   const larger = Math.max(margin, Math.abs(a), Math.abs(b))
   return isNoisy ? countNoise(larger, larger, margin / 2) : margin
 }

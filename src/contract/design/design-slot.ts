@@ -13,7 +13,9 @@ export const DESIGN = 'design'
 /** The part recorded when a design's decision first differs from the reference engine's. */
 export const DIFFERS = 'beside.differs'
 
-/** Whether a line with an ignored phrase still has a part that runs, as “5 calls failed or were slow” does. */
+/**
+ * Whether a diagram's line still runs in part although one of its phrases is ignored: “5 calls failed or were slow”.
+ */
 export const runsInPart = ({ line, severity }: Diagnostic, all: readonly Diagnostic[]): boolean =>
   severity === 'left out' && all.some((other) => other.line === line && other.runsAs !== undefined)
 
@@ -180,7 +182,8 @@ export interface DesignSlot<Lab> extends DesignExercises {
   /** Removes the Markdown around a diagram, without changing how the design runs. */
   readonly withoutProse: (text: string) => string
   /**
-   * Like `withoutProse`, but also removes a diagram's comments, except for markers and rules. Code keeps its comments.
+   * Like `withoutProse`, but also removes a diagram's comments, except for directives such as `%% rule:`. A TypeScript
+   * design keeps its comments.
    */
   readonly withoutComments: (text: string) => string
   /** Explains a missed goal from the world at the end of a design's run, if the lab knows a cause for it. */

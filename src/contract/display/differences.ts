@@ -70,9 +70,10 @@ export function meanOf(runs: readonly Measured[], key: string): number {
 }
 
 /**
- * Lists the metrics that differ by more than chance, in their given order. Runs with the same index had the same seed
- * and faults, and a pair without a value is left out. The means must differ by the metric's noise margin, and with
- * several pairs by more than seed noise. A guarantee that only one side breaks always counts.
+ * Lists the metrics on which two sets of runs differ by more than chance, in their given order. Runs with the same
+ * index had the same seed and faults, and a pair without a value is left out. The means must differ by the metric's
+ * noise margin and, with several pairs, by more than the variation between seeds. A guarantee that only one set breaks
+ * always counts.
  */
 export function listDifferences(
   figures: Readonly<Record<string, Figure>>,

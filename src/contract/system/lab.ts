@@ -31,7 +31,8 @@ export interface SystemLab extends AnyLab {
   /** Returns the lab that another specification describes. Never throws. */
   readonly derive: (text: string) => Derivation
   /**
-   * Removes a specification's comments, except for markers, without changing how it runs. A built-in example keeps all.
+   * Removes the comments from a system's YAML, except for those that mark an import's guesses. The system runs as
+   * before. A built-in example keeps all its comments.
    */
   readonly withoutComments: (text: string) => string
   /** Builds a specification from files. */
