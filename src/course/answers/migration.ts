@@ -46,11 +46,11 @@ export function migrateProgress({ drills, labs: stored = {}, ...rest }: Partial<
   return { ...rest, labs }
 }
 
-/** By `lab/task`, the original starter values of tasks whose starter has changed since its release. */
+/** By `lab/task`, the values that a task originally started with, if they have changed since its release. */
 const EARLIER_STARTERS: Readonly<Record<string, TaskAnswer>> = { 'distributed-lock/3.3': { ttl: 1500 } }
 
 /**
- * Fills in the values that a stored answer omits from the task's original starter, so that its verdict stays the same.
+ * Fills in the values that a stored answer omits with those that its task started with, so that its verdict is kept.
  */
 export const migrateAnswer = (lab: string, task: string, raw: object): object => ({
   ...EARLIER_STARTERS[`${lab}/${task}`],

@@ -14,7 +14,7 @@ export interface EarlierVersion {
 /** The user's progress in one lab. Field names are part of the storage format. */
 export interface LabProgress {
   readonly opened: boolean
-  /** Set once the user has followed Play's guide to its answer. */
+  /** Set once the user has followed the lab's guide in Play to its conclusion. */
   readonly guideDone?: boolean
   /** Index of the lesson step that the user last opened, or -1. It may be out of range if the lesson has changed. */
   readonly tourStep: number

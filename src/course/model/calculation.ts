@@ -12,8 +12,8 @@ export interface Notation {
 }
 
 /**
- * Whether an answer is the limit, or is rounded towards the side on which the rule's promise holds. Just past the
- * limit, the run would contradict a correct answer.
+ * Whether a learner's answer equals the limit, or is rounded towards the side on which the sizing rule's guarantee
+ * holds. An answer just past the limit is wrong, because its run would break that guarantee.
  */
 export function isCorrect(value: number, limit: number, promised: 'below' | 'above'): boolean {
   const margin = promised === 'below' ? limit - value : value - limit

@@ -156,8 +156,8 @@ export class SizingSteps {
   }
 
   /**
-   * Builds the step that tests a learner's answer to a case. The typed value is first made valid, and that same value
-   * is run, judged and shown.
+   * Builds the lesson step that tests a learner's answer to a practice case. The typed value is first converted to a
+   * valid one, and that same value is run, judged and shown.
    */
   attempt(index: number, typed: number): LessonStep {
     const params = this.paramsOf(index)

@@ -113,8 +113,8 @@ export function readClassList({ text, linksIn }: MarkedText): readonly Entry[] {
   const entries: Entry[] = []
   for (const entry of areNamesBelow ? listed.toReversed() : listed) {
     const previous = entries.at(-1)
-    // A hand-in link holds all of one learner's work, and a greeting starts a new message, so neither continues an
-    // entry.
+    // A row without a name usually continues the learner above it, but not if it has a hand-in link, which holds all of
+    // one learner's work, or a greeting, which starts a new message.
     const standsAlone = entry.links.some(isHandIn) || GREETING.test(tidy(rows[entry.line - 1]!))
     const continues = entry.name === '' && previous?.name && !(previous.links.length > 0 && standsAlone)
     if (continues && previous.links.length === 0) entries.pop()

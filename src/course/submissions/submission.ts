@@ -14,7 +14,9 @@ export type PlatformAccount = Pick<Place, 'platform' | 'id' | 'download'>
 export interface Origin {
   readonly source: string
   readonly name: string
-  /** Set if the name is a list's text that may be a sentence. A name in the link is then preferred. */
+  /**
+   * Set if the name came from a list of links and may really be a sentence. A name inside the link is then preferred.
+   */
   readonly isNameDoubtful?: boolean
   /** The other cells of a table's row, or the rest of a list's line. */
   readonly details?: string
