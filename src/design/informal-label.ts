@@ -101,8 +101,8 @@ export function interpretLabel(
     part,
     rules: interpretAlternative(part, ends, context, options) ?? withoutRemark(part),
   }))
-  // Drop an alternative that matches the same event as a counted one. In “3 missed heartbeats, or an upload failed”, it
-  // would fire on the first miss.
+  // Drop an alternative that matches the same event as one with a count. In “3 missed heartbeats, or an upload failed”,
+  // the second alternative would otherwise fire on the first miss.
   const counted = alternatives.flatMap(({ part, rules = [] }) => (readWords(part).count ? rules : []))
   const isCounted = (event: string): boolean => counted.some((rule) => rule.startsWith(`${event} [`))
   const read = alternatives.map(({ part, rules }) => ({ part, rules: rules?.some(isCounted) ? undefined : rules }))

@@ -1,6 +1,6 @@
 /**
- * The labels that sliders had in earlier releases, by parameter name. A stored diagram is the user's text, so it is not
- * rewritten: its rules are compiled with these as further names.
+ * The labels that sliders had in earlier releases, by parameter name. A user's stored diagram may still use them and is
+ * never rewritten, so the compiler accepts them as aliases.
  */
 export const EARLIER_SLIDER_LABELS: Readonly<Record<string, string>> = {
   addStep: 'Add at once',

@@ -1,4 +1,4 @@
-// The parts of a design's text that decide its run. The parser reads nothing else, so a link can leave the rest out.
+// Reduces a user's design to the text that affects its run, so that a link can leave the rest out.
 import { listAnswers } from '../contract/design/design-reading.ts'
 import { listFencedDiagrams } from '../contract/design/fenced-diagrams.ts'
 import { joinLabelLines } from '../contract/design/label-lines.ts'
@@ -7,7 +7,7 @@ import { isCode } from '../contract/param.ts'
 
 /** A Mermaid comment, which extends to the end of its line. */
 export const COMMENT = /(?:^|\s)%%[^\n]*/
-/** A version or seat marker. The parser honours it anywhere in a comment. */
+/** A `%% setpoint:` (syntax version) or `%% seat:` (what the design replaces) marker, valid anywhere in a comment. */
 const MARKER = /%% *(?:setpoint: *[12]\b|seat: *\w+)/gi
 /** A rule or marker line. The parser honours it even outside the diagram's code block. */
 const DIRECTIVE_LINE = /^\s*%% *(?:rule|setpoint|seat):/i
@@ -16,7 +16,7 @@ const FRONT_MATTER = /^\s*---\s*\n.*?\n\s*---/s
  * The front matter lines to remove. The parser skips front matter, so only the title and any marker are worth keeping.
  */
 const UNUSED_FRONT_MATTER = /\n(?![ \t]*(?:title:|---)|.*%%)[^\n]*/g
-/** Links a box to an address, which is often an internal one: `click Open href "https://…"`. */
+/** A Mermaid line that links a box to a URL, which is often an internal one: `click Open href "https://…"`. */
 const CLICK_LINE = /\n[ \t]*click \w+ (?:href )?"[^"\n]*"[^;%\n]*(?=\n|$)/g
 
 /**
