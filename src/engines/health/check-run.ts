@@ -118,7 +118,7 @@ export function saveResult({ consecutive, duration, last, verdict }: Check): Cac
   return { consecutive, duration, last, verdict }
 }
 
-/** Returns a check to a saved result, so that the runs since then do not count towards its verdict. */
+/** Restores a health check's saved result, so that its runs since then do not count towards its verdict. */
 export function restoreResult(check: Check, { verdict, ...rest }: CachedResult, now: Millis): void {
   Object.assign(check, rest)
   publish(check, verdict, now)
