@@ -21,7 +21,7 @@ const loaders: Readonly<Record<string, () => Promise<{ readonly breakingPoints: 
 export const loadBreakingPoints = async (id: string): Promise<LabBreakingPoints | undefined> =>
   Object.hasOwn(loaders, id) ? (await loaders[id]?.())?.breakingPoints : undefined
 
-/** Loads what a lab declares about the values that no imported file gives. */
+/** Loads a lab's rules for assuming the values, such as the load, that an imported file does not give. */
 export async function loadImportRules(lab: AnyLab): Promise<ImportRules> {
   const [{ importWorld }, breakingPoints] = await Promise.all([lab.loadTools(), loadBreakingPoints(lab.id)])
   return { surroundings: {}, ...importWorld, breakingPoints }

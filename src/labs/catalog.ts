@@ -30,7 +30,10 @@ export const loadSystemLab = async (): Promise<SystemLab> => (await import('../s
 /** The names of the course's labs, in order. */
 export const labIds: readonly string[] = Object.keys(loaders)
 
-/** A first picture needs only these names, so their loaders are apart, in `breaking-point-catalog.ts`. */
+/**
+ * The labs that declare breaking points. Their loaders are in `breaking-point-catalog.ts`, because the first page load
+ * needs only these names.
+ */
 const withBreakingPoints = [
   'circuit-breaker',
   'rate-limiting',

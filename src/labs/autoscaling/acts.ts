@@ -88,7 +88,7 @@ export const acts = {
     happened: 'an instance crashed',
     meaning: 'It was one of the servers that share the load.',
     object: 'instances',
-    // Instances have no names, so the words are the same for any of them.
+    // Instances have no names, so crashing a particular one needs no wording of its own.
     aimedAt: { position: () => ({}) },
     args: {
       position: {

@@ -30,7 +30,8 @@ export const acts = {
         default: 100,
       },
     },
-    // 1.5 times a small queue's capacity, so that the queue reaches Rejecting before its signal reaches the producer.
+    // The burst is 1.5 times a small queue's capacity, so that the queue starts rejecting before its backpressure
+    // signal reaches the producer.
     targetArgs: ({ capacity }) => ({ items: Math.min(100, Math.ceil(1.5 * capacity)) }),
     event: ({ items = 0 }) => ({ type: 'burst', items }),
   },

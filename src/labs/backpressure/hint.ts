@@ -19,7 +19,7 @@ const countEarlierLoss = (before: Seen, burst: Seen, whole: Seen): number =>
 const hasJoinedBacklog = ({ growth, lasted, value }: Seen): boolean =>
   lasted >= 4000 && value('backlog') > 0 && value('depth') <= 1 && growth('machine.relaxes') === 0
 
-/** Leads through the queue's three states: Pressuring, back to Accepting, and Rejecting. */
+/** The guide's steps, which lead through the queue's three states: Pressuring, back to Accepting, and Rejecting. */
 export const hint: Hint<typeof params> = {
   purpose: 'Backpressure tells senders to slow down, so that a queue does not fill and lose work.',
   rule: 'Leave **capacity** above the **high watermark** for your largest burst. A longer queue adds delay.',

@@ -7,7 +7,7 @@ import { overdue } from './overdue.ts'
 import type { PressureParams, params } from './params/index.ts'
 import { probes } from './probes.ts'
 
-/** The shortest wait at a producer that counts as a cost of backpressure, or that keeps an incident open. */
+/** The shortest wait at a producer that counts as a cost of backpressure, or as a sign that an incident is not over. */
 const NOTABLE_WAIT: Millis = 400
 
 /**

@@ -29,14 +29,14 @@ export const without = defineWithout<typeof params, BreakerWorld>({
   isOff: (_, { audit }) => audit.state === 'disabled',
   hint: (values) => (hasFault(values) ? '' : 'Take the backend down.'),
   noGainReason,
-  // Under a long timeout, or none, the total includes overdue calls, which may still succeed.
+  // With a long timeout, or none, the timed-out total includes overdue calls, which may still succeed, so say so.
   terms: ({ callTimeout, serviceTime }) => ({
     timedOut:
       callTimeout > 0 && callTimeout <= overdueAge(serviceTime)
         ? 'waited for a timeout'
         : 'timed out or became overdue',
   }),
-  // A low threshold has no downside in an outage, so also test a few errors, at which it opens the breaker needlessly.
+  // A low threshold has no downside in an outage, so also test a low error rate, where it opens the breaker needlessly.
   furtherFault: { name: '5% connection errors', set: { connectionErrors: 0.05 } },
   gains: {
     timedOut: {

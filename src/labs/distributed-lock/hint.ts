@@ -45,7 +45,7 @@ export const hint: Hint<typeof params> = {
     const wait = readWait(crash)
     const { end, start } = crash.span
     if (!wait) return [{ row: 'response', text: 'expired', start, end }]
-    // The step continues after the lock expires, but the timeline note covers only the wait for that expiry.
+    // The guide's step continues after the lock expires, but the timeline note covers only the wait for that expiry.
     const expiredAt = Math.min(end, start + crash.value('orphanTime'))
     return [{ row: 'response', text: `expired ${wait} later`, start, end: expiredAt }]
   },

@@ -6,7 +6,8 @@ export const hint: Hint<typeof params> = {
   purpose: 'Gossip spreads news and membership without a leader: each machine tells a few others.',
   rule: 'To reach every node, keep **repeats × share delivered** well above **ln(nodes)**. Fan-out adds speed.',
   steps: [
-    // The two cluster sizes come first, because changing the size restarts the run and would replay the other steps.
+    // The steps that change the cluster size come first, because that restarts the run and would replay the other
+    // steps.
     {
       set: 'nodes',
       to: 200,

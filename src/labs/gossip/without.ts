@@ -34,7 +34,7 @@ const countUninformed = ({ replicas }: GossipWorld, spreads: readonly RumorSprea
 const countMisses = (world: GossipWorld, values: GossipParams, now: Millis): number =>
   world.missedNodes + countUninformed(world, listOverdue(world, values, now))
 
-/** Counts the misses of rumors that are overdue, but can still arrive. */
+/** Counts the nodes that overdue rumors have not reached yet, but still can. */
 function countLate(world: GossipWorld, values: GossipParams, now: Millis): number {
   const late = listOverdue(world, values, now).filter((spread) => isOnItsWay(spread, values))
   return countUninformed(world, late)

@@ -33,7 +33,7 @@ export const hint: Hint<typeof params> = {
       to: 'handed',
       effect: 'lease quotas to the cells',
       watch: 'each cell decide by itself, and its quota lag',
-      // The hotspot moves once in 10 s, so the comparison, which covers this step, always includes the quotas' lag.
+      // The hotspot moves every 10 s, so a step of that length always shows the quotas lagging behind it.
       until: ({ growth, lasted }) => lasted >= 10_000 && growth('reports') > 0,
     },
   ],

@@ -36,7 +36,8 @@ export const without = defineWithout<typeof params, FleetWorld>({
       briefText: 'a change took {n}',
       read(world, values, now) {
         const delay = probes.reachedHalf.read(world, values, now)
-        // A delay below the network latency is not a delivery: those agents had missed the change that this one undoes.
+        // A delay below the network latency is no real delivery. The agents already had this value, because they had
+        // missed the previous change, which this one reverts.
         return Math.round(delay) < values.latency ? NaN : delay
       },
       unit: 'ms',

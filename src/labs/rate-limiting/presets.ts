@@ -41,7 +41,7 @@ export const playLimits: Partial<LimiterParams> = {
   hybridWindow: 10_000,
 }
 
-/** Play in links and files of format version 1: one user, and a backend that serves every call instantly. */
+/** The Play preset's settings in links and files of format version 1: one user, and a backend that serves instantly. */
 export const firstPlayParams: Partial<LimiterParams> = {
   ...onlyRows(),
   focus: 'tokenBucket',
@@ -261,7 +261,7 @@ export const presets = definePresets<typeof params>([
       users: 3,
       addresses: 3,
       countBy: 'everyone',
-      // Not 2/s, which would synchronise with the refill and so win either every token during a flood or none.
+      // A rate of 2/s would synchronise with the refill, and so win either every token during a flood or none.
       background: 1.8,
       // One user's burst and rate leave room for the others within the global limit.
       userBurst: 4,

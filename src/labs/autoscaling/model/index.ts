@@ -100,6 +100,6 @@ export const model: Model<ScalingParams, ScalingWorld, ScalingEvent, RandomStrea
   start,
   handle,
   changed,
-  // Every change and fault has already processed the traffic up to its instant.
+  // Nothing is left to count: every setting change and fault first processes the traffic up to its instant.
   closeBatch() {},
 }

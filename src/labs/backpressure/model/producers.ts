@@ -56,8 +56,9 @@ function gap(index: number, { params, random }: PressureContext): number {
 }
 
 /**
- * Each producer is one source and one counter class, and the link models the outbound network. A producer with a
- * backlog creates items at its desired rate despite flow control. Any other creates only the items that it may send.
+ * Generates the producers' traffic, with one source and one set of counters for each, and a link for the outbound
+ * network. A producer that keeps a backlog creates items at its desired rate despite flow control. Any other creates
+ * only the items that it may send.
  */
 export const flowKit = new FlowKit<PressureWorld, PressureContext>({
   rate: (world, index, { params }) => (params.keepsBacklog ? desiredRateAt : rateAt)(world, params, index),

@@ -107,8 +107,8 @@ const lateErrors = drawChecks(4, (between, turn) => {
 })
 
 /**
- * Checks in which the new version starts to fail late, so that an average over the whole release would hide its errors.
- * The high error limit keeps chance from affecting the measured rate much.
+ * Test cases in which the new version starts to fail late, so that an average over the whole release would hide its
+ * errors. The error limit is high, so that chance has little effect on the measured rate.
  */
 const slightErrors = [24_000, 32_000, 44_000, 56_000, 68_000].map((at) =>
   turnsBad(

@@ -48,7 +48,10 @@ const weight = (index: number) =>
 type Weights = Record<(typeof stepWeightParamNames)[number], ReturnType<typeof weight>>
 const weights = Object.fromEntries(stepWeightParamNames.map((name, index) => [name, weight(index)])) as Weights
 
-/** Options for a rolling update's limit as a percentage. Setting it clears the `count` that would replace it. */
+/**
+ * Parameter options for max surge or max unavailable as a percentage. Setting the percentage clears the pod `count`
+ * that would override it.
+ */
 const shareLimit = (count: 'surgePods' | 'unavailablePods') => ({
   shownWhen: (set: ParamValues): boolean => hasRollingLimits(set) && !set[count],
   limits: podCount,
@@ -74,7 +77,7 @@ const steps = group('mechanism', {
     },
     { as: 'menu', restarts: true },
   ),
-  // These may exceed 100%, as they can in a manifest.
+  // Max surge and max unavailable may exceed 100%, as they can in a manifest.
   surge: ratioParam(
     0.25,
     'Max surge',

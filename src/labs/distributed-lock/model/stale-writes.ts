@@ -14,7 +14,7 @@ export interface StaleWriteRecord {
   corruptedBy: number
   /** The number of the latest stale write, accepted or not, or 0. */
   latest: number
-  /** A copy of the logs from `COPY_AFTER` writes after a stale write, or null if none has been made. */
+  /** A copy of the logs, made `COPY_AFTER` writes after a stale write, or null if none has been made. */
   logs: Logs | null
 }
 

@@ -8,8 +8,8 @@ const MIN_ROW = 33
 
 /** Places the clients between the lock service and the storage. Too many for one column form a grid without labels. */
 export function arrangeLock({ height, isNarrow, width }: SceneSize, { clients, leases }: LockSystem) {
-  // The bottom line is reserved for a note or the markers' legend. A very low picture reserves less, to leave room for
-  // the labels above the lock service and the storage.
+  // The bottom line is reserved for a note or the markers' legend. A very short picture reserves less, to leave room
+  // for the labels above the lock service and the storage.
   const y = (height - (height < 150 ? 6 : 12)) / 2
   const isLow = height < 190
   const size = isNarrow || isLow ? 50 : 76

@@ -10,7 +10,9 @@ type Transport = typeof sendDatagram
 const INITIAL_RTO: Millis = 1000
 /** The least time that Linux adds to the round trip for the RTO of data. */
 const MIN_RTO: Millis = 200
-/** `tcp_syn_retries`. The last retransmission of data also comes too late for any usual probe interval. */
+/**
+ * Linux's default `tcp_syn_retries`. Data gets the same limit, since later retries would miss any usual probe interval.
+ */
 const MAX_RETRANSMISSIONS = 6
 
 /** Draws how long retransmissions delay a segment, or Infinity if all are lost. The RTO doubles each time. */
@@ -27,7 +29,7 @@ function createTransport(opensConnection: boolean): Transport {
   return (network, config, from, to, random) => {
     if (sendReliable(network, config, from, to, random) === 0) return 0
     let delay = drawRetransmissionDelay(config.loss, MIN_RTO + 2 * config.latency, random)
-    // The SYN and the SYN-ACK. The kernel handles them, so a slow process does not delay them.
+    // Add the handshake's SYN and SYN-ACK. The kernel handles them, so a slow process does not delay them.
     for (let segment = 0; opensConnection && segment < 2; segment += 1)
       delay += config.latency + drawRetransmissionDelay(config.loss, INITIAL_RTO, random)
     if (delay === Infinity) {

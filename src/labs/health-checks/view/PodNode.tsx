@@ -22,7 +22,7 @@ export const conditions: Readonly<
 /** A healthy pod that is out of rotation, as the timeline draws and names it. */
 const REMOVED = { tone: 'caution', state: 'pending', word: 'removed' } as const
 
-/** A pod that serves although a non-critical check fails. */
+/** The look of a pod that still serves requests although a non-critical check fails. */
 const DEGRADED = { tone: 'fine', word: 'degraded' } as const
 
 function lookOf({ condition, isDegraded, serves }: Pod): (typeof conditions)[PodCondition] {

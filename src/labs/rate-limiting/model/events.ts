@@ -11,7 +11,8 @@ export interface RoundTripEvent {
 }
 
 /**
- * A delayed call proceeds: it leaves the leaky queue (`release`), gets its tokens (`goOn`) or gets a window's `permit`.
+ * A delayed call proceeds: it leaves the leaky bucket's queue (`release`), gets the tokens that it waited for (`goOn`),
+ * or gets a permit in a later fixed window (`permit`).
  */
 export interface ReleaseEvent {
   readonly type: 'release' | 'goOn' | 'permit'

@@ -55,7 +55,7 @@ export function recordDecision(
     recordActivity(world.passing, outcomeCode(user === 1, admitted), now)
     if (user === 1) totals[admitted ? 'followedFirst' : 'droppedFirst'] += 1
     else totals[admitted ? 'followedOthers' : 'droppedOthers'] += 1
-    // Do not forward the call if a user's design is limiting, because the design then decides instead.
+    // If a user's design replaces the limiter, that design decides which calls reach the backend.
     if (admitted && !(world.designSlot && params.limiting)) forwardCall(world, ctx, call, user, decision.delay)
   }
   if (admitted && call >= burst.first && call < burst.first + burst.calls) burst.allowed[lane]! += 1

@@ -9,7 +9,7 @@ const is =
     patterns.includes(params['pattern'] as string)
 
 /**
- * Whether the load is steady with bursts at Off. The burst slider is then still shown, and moving it starts the bursts.
+ * Whether the load is steady with a burst size of 0. The burst slider is then still shown, and moving it starts bursts.
  */
 const canStartBursts = (params: ParamValues): boolean => is('steady')(params) && params['patternCalls'] === 0
 
