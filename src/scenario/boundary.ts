@@ -4,7 +4,7 @@
 
 import type { Outcome } from '../contract/breaking-point.ts'
 
-/** Work that yields now and then, so that its caller can report progress or wait for what was yielded. */
+/** A generator that yields now and then, so that its caller can report progress or await the yielded value. */
 export type Work<Result, Pause = void> = Generator<Pause, Result>
 
 /** Runs one simulation and returns its outcome. `value` indexes the tested values, and `testRun` the repetitions. */
@@ -16,7 +16,7 @@ interface Scan {
   readonly values: number
   /** The index of the value to try first. Defaults to the mildest. */
   readonly first?: number
-  /** How many values to skip ahead at a time until one fails. If omitted, the search uses bisection throughout. */
+  /** How many values to advance at a time until one fails. If omitted, the search uses bisection throughout. */
   readonly stride?: number | undefined
 }
 
@@ -91,7 +91,8 @@ export function* findBoundary<Pause>(play: PlayTestRun<Pause>, scan: Scan, testR
   // Keep the result consistent with the outcome of the first value tried, which can be the user's own setting.
   const isFirstBroken = first >= failing.value && (yield* breaksEveryRun(first))
   const low = isFirstBroken ? failing.value - 1 : Math.max(first, failing.value - 1)
-  // With several repetitions, step by one: a single run rules a value out, but confirming one takes all of them.
+  // With several repetitions, advance one value at a time: one passing run shows that a value does not always fail, but
+  // showing that it does takes every repetition.
   const climb = { first: low + 1, stride: testRuns > 1 ? 1 : stride }
   const breaks = yield* findFirstFailing(breaksEveryRun, low, isFirstBroken ? first : values, climb)
   if (breaks < values) return { holds, breaks }

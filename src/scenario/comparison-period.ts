@@ -1,6 +1,6 @@
-// Finds the period that a comparison covers, and the instant in it at which the two runs differ most. It cannot use an
-// incident's record, because the other run has no log and both runs are sampled beyond what the user has played. It
-// does share `listUnhealthyPeriods` with incidents, so both agree on when a run has recovered.
+// Finds the period that a comparison of two runs covers, and the instant in it at which they differ most. It works from
+// samples instead of a recorded incident, because the compared run has no event log, and both are sampled beyond what
+// the user has played. Like incidents, it uses `listUnhealthyPeriods`, so the two agree on when a run has recovered.
 
 import type { Millis } from '../base/units.ts'
 import { type Caption, severityOf } from '../contract/caption.ts'

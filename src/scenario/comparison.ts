@@ -262,7 +262,7 @@ function* listWordings(pair: Case, reason: Reason | undefined, { previous }: Wor
         : (describeLoss(reason.kind === 'downside' ? downsides : gains, ...pair.outcomes, isBrief) ?? []),
     )
     const wholes = reason.kind === 'harm' ? [] : [word('full'), word('brief')]
-    // Never shorten the verdict to its lead to make room for the reason for a gain, because that would drop the
+    // To fit the reason for a gain, never cut the verdict down to its first clause, because that would drop the
     // downside.
     const leads = reason.kind === 'gain' ? [] : [word('lead')]
     for (const { figures, text } of [...wholes, ...losses, ...leads])

@@ -42,8 +42,9 @@ const readBack = ({ lab, scenario }: EditedEpisode, acts: Acts): readonly Episod
 export const endsByItself = ({ back, end }: Episode): boolean => end !== undefined && back.length === 0
 
 /**
- * Plans the removal of an episode: the indices of the acts to delete, and the settings that replace the first of them.
- * An act that is shared with the `others` stays, so that those episodes still begin and end.
+ * Plans the removal of an episode, such as a fault and its end. Returns the indices of the actions to delete, and the
+ * settings that replace the first of them. An action that is shared with the `others` stays, so that those episodes
+ * still begin and end.
  */
 export function planRemoval(
   { acts, values }: Episode,

@@ -42,9 +42,7 @@ export function readSettingsBefore(lab: AnyLab, { acts, params }: Played, index:
   return applyDependentBounds(lab.params, chosen)
 }
 
-/**
- * Whether a setting is hidden, and so unused, just before an act. A story must then not claim that it had an effect.
- */
+/** Whether a setting is hidden, and so unused, just before an action. An explanation must then not claim an effect. */
 export const isHiddenBefore = (lab: AnyLab, played: Played, index: number, setting: string): boolean =>
   getParam(lab, setting).shownWhen?.(readSettingsBefore(lab, played, index)) === false
 

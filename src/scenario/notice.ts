@@ -36,7 +36,7 @@ export function validationNotice(errors: readonly string[], source: ScenarioSour
   return `${title} ${text.charAt(0).toUpperCase()}${text.slice(1)}. Everything else was loaded.`
 }
 
-/** The notice for a scenario that was saved under another `semantics` than the lab's. */
+/** Returns the notice for a scenario that was saved under another version of the lab's model (`semantics`). */
 export const changedModelNotice = (source: ScenarioSource, isFromNewerModel: boolean): string =>
   `Results may differ from when this ${source} was created. ${
     isFromNewerModel

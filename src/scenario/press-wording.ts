@@ -11,7 +11,7 @@ function listChangedArguments(lab: AnyLab, played: Played, index: number): reado
   return Object.keys(args).filter((name) => args[name] !== usual[name])
 }
 
-/** Returns the phrases that an act declares for a press, unless unusual arguments make them inaccurate. */
+/** Returns a button's declared phrases for explaining a press, unless unusual arguments make them inaccurate. */
 export function findPressWording(lab: AnyLab, played: Played, index: number) {
   const act = played.acts[index]!
   const declared = lab.acts[act.do!]!

@@ -53,7 +53,7 @@ export type OtherRun =
       readonly argument?: string | undefined
       readonly value: number
     }
-  /** The other run uses these settings, or this design, from time 0. The page shows the trade-off for `setting`. */
+  /** The compared run uses these settings, or this design, from time 0. The page shows the trade-off for `setting`. */
   | { readonly kind: 'settings'; readonly overrides: ParamValues; readonly setting?: string | undefined }
 
 /** The goals, trial and comparison attached to a scenario. They do not affect the run. */
@@ -64,11 +64,11 @@ export interface GoalsAndComparison {
   readonly otherRun?: OtherRun | undefined
 }
 
-/** Returns the settings in which the other run differs, if it is a comparison of settings. */
+/** Returns the settings in which the compared run differs from the user's, if the comparison is one of settings. */
 export const getOverrides = ({ otherRun }: GoalsAndComparison): ParamValues | undefined =>
   otherRun?.kind === 'settings' ? otherRun.overrides : undefined
 
-/** Whether a comparison's other run has the lab's main mechanism switched off for the whole run. */
+/** Whether the run to compare with has the lab's main mechanism switched off from start to end. */
 export const isWithoutMechanism = (other: OtherRun): boolean => other.kind === 'without' && !other.part && !other.from
 
 /** The content of a link or file: a scenario with its position, breakpoints, goals, trial and comparison. */
@@ -103,7 +103,8 @@ export const presetVersionField = (lab: AnyLab, presetVersion: number | undefine
   listChangesSince(lab, presetVersion).length > 0 ? { presetVersion } : {}
 
 /**
- * Returns Play's settings in the format version that a run began in. Any difference from them is a change by the user.
+ * Returns the Play preset's settings as of the format version that a run began in. Any difference from them is a change
+ * by the user.
  */
 export const getPlayParams = (lab: AnyLab, { presetVersion }: Pick<Scenario, 'presetVersion'>): ParamValues =>
   presetScenario(lab, PLAY, presetVersion).params

@@ -19,7 +19,7 @@ export const REACTION: Millis = 8000
 export interface HealthReading {
   readonly position: Position
   readonly caption: Pick<Caption, 'event' | 'tone'>
-  /** Set while an ended fault can still do harm, as a paused client can. The run then counts as having a warning. */
+  /** Set while a fault that has ended can still do harm, as a paused lock holder can. This counts as a warning. */
   readonly hasLatentFault?: boolean | undefined
 }
 

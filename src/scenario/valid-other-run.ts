@@ -1,4 +1,5 @@
-// Validates the four fields in which a link or file can state its other run, and converts them to one `OtherRun`.
+// Validates the four fields in which a link or file can state the run to compare with, and converts them to one
+// `OtherRun`.
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { roundToValid } from '../contract/range.ts'

@@ -65,7 +65,7 @@ function findTimeScale(lab: AnyLab, params: ParamValues): number {
   return Math.min(Math.max(speed, needed), MAX_STRETCH * speed)
 }
 
-/** Extends a trial to cover the user's incident and its recovery, so that a sweep agrees with Compare settings. */
+/** Extends a sweep's runs to cover the user's incident and its recovery, so that they agree with Compare settings. */
 export function coverIncident(lab: AnyLab, scenario: Scenario, trial: TrialConfig): TrialConfig {
   if (findTrouble(lab, scenario.acts) < 0) return trial
   const episodes = listEpisodes(lab, scenario)

@@ -4,7 +4,7 @@ import { isTunable, type Scenario, withSettings } from '../scenario.ts'
 import { differingFrom, pick, withSettingAt } from '../setting-changes.ts'
 import { toOtherSystem, toOverrides, withSystemSettings } from '../system-versus.ts'
 
-/** The settings of a comparison's other run. */
+/** The settings of the run that the user's run is compared with. */
 export interface OtherSettings {
   readonly overrides: ParamValues
   /** The key of the setting in use, whose trade-off is shown. */

@@ -21,7 +21,7 @@ import type { TestIncident } from './incidents.ts'
 import { listOwnChanges, withoutMove } from './other-settings.ts'
 import { isCutShort, type Verdict } from './verdict.ts'
 
-/** Every setting of two compared runs, and the key of the one being adjusted. `after` is the user's run. */
+/** The settings of two compared runs, and the key of the one `setting` being adjusted. `after` is the user's run. */
 export interface SettingChange {
   readonly setting: string
   readonly before: ParamValues

@@ -18,8 +18,8 @@ async function measureFit(text: string, match: ImporterMatch): Promise<Fit> {
   const result = await read(text)
   async function readOwnSubject(changed: string): ReturnType<typeof read> {
     const found = await read(changed)
-    // Ignore a rollout's `startLimit`: it is derived from the probes, whose numbers should count for the Health checks
-    // lab.
+    // Ignore a rollout's `startLimit`. It is derived from the probes, whose numbers should make the file a better fit
+    // for the Health checks lab than for the rollout lab.
     return 'set' in found ? { ...found, set: pick(found.set as ParamValues, (key) => key !== 'startLimit') } : found
   }
   return { match, set: 'set' in result ? result.set : {}, used: (await listUsedNumbers(text, readOwnSubject)).length }

@@ -24,8 +24,8 @@ const loadMechanismImporters = async (lab: AnyLab) =>
   (await loadPasteImporters(lab)).filter(({ group }) => group === 'mechanism')
 
 /**
- * Finds the name by which a lab knows the chosen entry. If the lab lacks that entry, the result has no name, which
- * selects the lab's first entry. It is undefined if that first entry is one that the user did not choose.
+ * Finds the name by which a lab knows the breaker, limit or route that the user chose. If the lab lacks it, the result
+ * has no name, which selects the lab's first entry. Returns undefined if the user passed over that first entry.
  */
 export async function findNameInLab(
   lab: AnyLab,

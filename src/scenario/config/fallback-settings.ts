@@ -3,9 +3,7 @@
 import type { Params, ParamValues } from '../../contract/param.ts'
 import type { Importer, ImportFailure, ImportResult } from '../../contract/tools.ts'
 
-/**
- * Limits on how often, and how many characters, the search may re-import, because the user is waiting for the import.
- */
+/** Limits on the number of re-imports in the search, and on their total characters, because the user is waiting. */
 const MAX_READS = 100
 const MAX_READ_LENGTH = 2_000_000
 const MIN_READS = 4
@@ -13,7 +11,9 @@ const MIN_READS = 4
 /** JavaScript's `||` or `??`, or a placeholder of Spring or a shell up to the number with which its default begins. */
 const FALLBACK = /(\|\||\?\?)(?!=)|\$\{[\w.-]{1,100}:[-=]?(\d{1,12})/g
 
-/** Returns variants of the text with another value for one fallback. There are two, since a setting may reject one. */
+/**
+ * Returns two variants of the text, each with another value for one fallback, since the setting may reject one value.
+ */
 function changeFallback(text: string, { 0: match, 1: operator, 2: digits = '', index }: RegExpExecArray): string[] {
   const end = index + match.length
   const values = operator

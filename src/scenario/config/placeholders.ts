@@ -33,7 +33,7 @@ export function listPlaceholders(
   name: string | undefined,
 ): readonly string[] {
   const text = withoutComments(exporter.text(values, name))
-  // A system's files have the names of its own services.
+  // A system's exported files use the real names of its services, so they have no example name.
   const exampleName = name === undefined && exporter.scope === undefined ? findExampleName(exporter, values) : undefined
   const others = EXAMPLE_VALUES.flatMap(([what, pattern]) => {
     const found = [...new Set([...text.matchAll(pattern)].map(([, value]) => value))]

@@ -33,7 +33,7 @@ const CONFIGURATION = /\.(?:ya?ml|json|conf|csv)$|(?:application|bootstrap)[^\\/
 
 /**
  * Whether an import may skip a project's file that is not UTF-8 text, such as a picture or Java's translated messages.
- * Without a file that is named like configuration, the others could give wrong settings.
+ * A text file that is named like configuration is never skipped, because the remaining files could give wrong settings.
  */
 export const maySkip = (name: string, { isBinary }: EncodingError): boolean => isBinary || !CONFIGURATION.test(name)
 

@@ -1,7 +1,8 @@
 import type { ParamValues } from '../../contract/param.ts'
 
 /**
- * A lab's ID, the key of one of its settings, and the offset of its number from the first setting in the same group.
+ * A lab's ID, the key of one of its settings, and the amount by which that setting's value exceeds the value of the
+ * first setting in its group.
  */
 type Member = readonly [lab: string, key: string, offset?: number]
 
@@ -83,13 +84,15 @@ export const SHARED_SETTINGS: readonly (readonly Member[])[] = [
 
 /** A setting that one lab computes from several values in a file, which another lab has as separate settings. */
 interface DerivedSetting {
-  /** The source lab, and the key of one of the settings used, which identifies this relation in a link's `ties`. */
+  /** The source lab, and the key of one of the settings that `derive` reads. A link's `ties` option names that key. */
   readonly from: Member
   readonly to: Member
   readonly derive: (params: ParamValues) => number
 }
 
-/** The shortest startup limit, in milliseconds. A probe that kills at once gets this, because 0 means no limit. */
+/**
+ * The shortest startup limit, in milliseconds. It stands for a probe that kills a pod at once, since 0 means no limit.
+ */
 const MIN_START_LIMIT = 1000
 
 /** Returns the longest startup time that a pod's probes allow. A startup probe takes precedence over liveness. */

@@ -3,9 +3,7 @@
 import type { Params, ParamValues } from '../../contract/param.ts'
 import type { Importer, ImportFailure, ImportResult, UnreadValue } from '../../contract/tools.ts'
 
-/**
- * Limits on how often, and how many characters, the search may re-import, because the user is waiting for the import.
- */
+/** Limits on the number of re-imports in the search, and on their total characters, because the user is waiting. */
 const MAX_READS = 400
 const MAX_READ_LENGTH = 4_000_000
 const MIN_READS = 8

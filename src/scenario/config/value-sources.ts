@@ -11,7 +11,7 @@ import { STATED_NUMBER } from './import-line.ts'
 export type ValueSource = 'file' | 'default' | 'user' | 'assumed' | 'unread'
 export type ValueSources = Readonly<Record<string, ValueSource>>
 
-/** Limits on how often, and how many characters, the search may re-import, because the import's preview is waiting. */
+/** Limits on the number of re-imports in the search, and on their total characters, because the user is waiting. */
 const MAX_READS = 300
 const MAX_READ_LENGTH = 600_000
 const MIN_READS = 2
@@ -68,8 +68,8 @@ export async function findValueSources(
   }
 
   await compareNumbers([...text.matchAll(STATED_NUMBER)].map(({ index }) => index))
-  // Change each word's first use, which reaches the first entry, and its last, which shortens a list such as of
-  // servers.
+  // Change each word's first occurrence, which affects the file's first entry, and its last, which shortens a list of
+  // items such as servers.
   const lastUses = new Map([...text.matchAll(WORD)].map(({ 0: word, index }) => [word, index]))
   const firstUses = new Map([...text.matchAll(WORD)].map(({ 0: word, index }) => [word, index] as const).reverse())
   const words = [...new Set([...firstUses.values(), ...lastUses.values()])]

@@ -49,15 +49,15 @@ export interface DisplayOptions {
   readonly shows?: string | undefined
   /** The key of the breaking point that the run tests. */
   readonly test?: string | undefined
-  /** In older links, which have no `test`, its presence marks a breaking point's test run. Its text is not shown. */
+  /** In older links, which have no `test` option, this marks a breaking point's test run. Its text is not shown. */
   readonly question?: string | undefined
   /** The user's own values for the settings that a breaking point's test run overrides: "startTime=3000". */
   readonly own?: string | undefined
   /** The links of the same imported file's runs in other labs, separated by spaces. */
   readonly also?: string | undefined
   /**
-   * Only in the links within `also`: pairs of the open lab's and that lab's settings to keep equal, as
-   * `from:to,from:to`.
+   * Only in a link within `also`: the settings to keep equal, as `from:to,from:to`. Each `from` is a key of the open
+   * lab, and each `to` a key of this link's lab.
    */
   readonly ties?: string | undefined
   /** Set if the link opens the visitor's own run, so that its caption is not shown as someone else's message. */
@@ -78,7 +78,9 @@ export interface DisplayOptions {
   readonly walkthrough?: string | undefined
   /** The time, in milliseconds, from which the walkthrough compares, if that is before its incident. */
   readonly since?: string | undefined
-  /** Opens the link as a presentation, at this slide: a lesson step's slide (`rule-2`) or a beat's time (`5300ms`). */
+  /**
+   * Opens the link as a presentation, at this slide: a lesson step's (`rule-2`) or an incident's at a time (`5300ms`).
+   */
   readonly slide?: number | string | undefined
 }
 

@@ -1,7 +1,7 @@
 import type { ParamValues } from '../../contract/param.ts'
 import { isWithoutMechanism, type OtherRun } from '../scenario.ts'
 
-/** The fields in which a link or file states its other run. `readOtherRun` reads them. */
+/** The fields in which a link or file states the run to compare with. `readOtherRun` reads them. */
 interface OtherRunFields {
   readonly versus?: ParamValues
   readonly without?: true

@@ -12,7 +12,7 @@ import { encodeShortLink } from './codec.ts'
 import { serializeScenarioFile } from './file.ts'
 import { withPackedText, withUnpackedText } from './packing.ts'
 
-/** The link fields that can contain a design or a system. Acts cannot, because neither changes during a run. */
+/** The link fields that can contain a design or a system. Actions cannot, because neither changes during a run. */
 const TEXT_FIELD = /(?<=[?&])(design|spec|versus)=([^&]*)/g
 
 /** Whether a link may hold a design or a system, so that `toOutgoingLink` needs its lab. */

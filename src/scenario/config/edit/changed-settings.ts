@@ -12,7 +12,7 @@ export const listChangedSettings = (lab: AnyLab, imported: ParamValues, current:
       getParam(lab, key).shownWhen?.(current) !== false,
   )
 
-/** Words one change: “Recovery timeout” from 10 s to 30 s. */
+/** Describes one change for the user: “Recovery timeout” from 10 s to 30 s. */
 export function describeChange(lab: AnyLab, key: string, imported: ParamValues, current: ParamValues): string {
   const param = getParam(lab, key)
   return `“${param.label}” from ${formatParamValue(param, imported[key]!)} to ${formatParamValue(param, current[key]!)}`

@@ -153,8 +153,8 @@ export async function editConfiguration(
   const texts = (await Promise.all(sources.map((source) => open(lab, source)))).flat()
   const before = { ...current, ...imported }
   const ownerOf = (key: string): OpenText | undefined => texts.findLast(({ original }) => key in original.set)
-  // A setting that changed only because another one limits it, as a window limits a minimum, is not an edit by the
-  // user.
+  // A setting that changed only because another one caps it, as a window's size caps the minimum number of calls, is
+  // not an edit by the user.
   const followsBound = (key: string): boolean => {
     const stated = ownerOf(key)?.original.set[key]
     return stated !== undefined && applyDependentBounds(lab.params, { ...current, [key]: stated })[key] === current[key]

@@ -14,8 +14,7 @@ const UNIT_FACTORS = [60, 1000, 1024]
 
 function listNewNumbers({ value }: NumberLiteral, from: number, to: number): readonly number[] {
   if (from === 0) return value === 0 ? SCALES.map((scale) => scale * to) : []
-  // The file's number may be the setting in another unit, or be off by one, as `retries` is from the number of
-  // attempts.
+  // The file's number may be the setting in another unit, or differ from it by one, as retries do from attempts.
   return [
     ...(value > 0 && resembles(value, from) ? [(value * to) / from] : []),
     ...(Math.abs(value - from) === 1 ? [value + to - from] : []),

@@ -18,8 +18,8 @@ import type { KeyChange } from './key-changes.ts'
 export interface Placement {
   readonly splice: Splice
   /**
-   * Whether the key has the same parents as in the generated file, so that it belongs to the entry and is not
-   * inherited.
+   * Whether the key has the same parents as in the generated file, so that it belongs to the selected breaker, limit or
+   * route instead of being inherited.
    */
   readonly isOwn: boolean
 }
@@ -68,7 +68,7 @@ function countCommonEnd(a: readonly string[], b: readonly string[]): number {
   return count
 }
 
-/** Returns what a new block copies from one of its siblings, such as a probe's handler. */
+/** Returns the field that a newly added block must copy from a sibling block, as a new probe copies a handler. */
 function borrow(parent: OutlineNode, block: string, { borrows }: Exporter<Params>): Record<string, unknown> {
   const siblings = borrows?.blocks.includes(block) ? borrows.blocks.flatMap((key) => findChild(parent, key) ?? []) : []
   const fields = siblings.flatMap(({ value }) => Object.entries(value ?? {}))
@@ -103,7 +103,8 @@ export function listPlacements(
   const target = nodes.map(({ key }) => normalizeKey(key))
   if (nodes.some(({ key }) => exporter.borrows?.keys.includes(key))) return []
   const found: (Placement & { readonly rank: number })[] = []
-  // Do not create a list of names if the file has one elsewhere: it would hide the inherited list and its other names.
+  // Do not create a list of names if the file has the same key elsewhere. The new list would override the inherited
+  // one, whose other names would be lost.
   const isName = isItem(nodes.at(-1)!.key) && nodes.at(-1)!.children.length === 0
   const mayAdd = change.to !== undefined && !exporter.otherSyntax?.test(text)
   const mayCreate = !isName || !roots.some((root) => hasKey(root, nodes.at(-2)!.key))

@@ -36,7 +36,7 @@ export interface EditContext {
     | undefined
 }
 
-/** Limits on how often, and how many characters, one edit may re-import, because the user is waiting for the result. */
+/** Limits on the number of re-imports for one edit, and on their total characters, because the user is waiting. */
 const MAX_READS = 120
 const MAX_READ_LENGTH = 4_000_000
 const MIN_READS = 12
@@ -132,8 +132,8 @@ export class TextEditor {
     const { changes, keys } = await listKeyChanges(format.exporter, format.generate(this.#from), generated)
     this.#nearest = (await readDraft({ ...this.#context, wanted: undefined }, generated))?.set ?? {}
     let found = await this.#place(this.#start, changes, keys, [], true)
-    // Try leaving out each change. A key can seem necessary only because it opened a new block, although it has the
-    // default.
+    // Try leaving out each change. A key with its default value can seem necessary only because adding it created the
+    // block that another key needs.
     for (const change of found && found.used.length > 1 ? found.used : []) {
       const others = found!.used.filter((other) => other !== change)
       found = (await this.#place(this.#start, others, keys, [], true)) ?? found
