@@ -68,8 +68,9 @@ export interface Model<Params, World, Event, Stream extends string = string> {
   /** Called after a parameter change, so that the model can reschedule events that depend on the old values. */
   changed?(world: World, before: Params, ctx: SimContext<Params, Event, Stream>): void
   /**
-   * Declare it if the model counts time or traffic in batches, so that its totals lag between events. It is given a
-   * copy of the world just after an action, and adds what is uncounted. Totals "since" that action start there.
+   * Brings the totals in `world` up to `now`. Needed if the model counts time or traffic in batches, so that its totals
+   * lag between events. It is called on a copy of the state just after an action, from which totals "since" that action
+   * are counted.
    */
   closeBatch?(world: World, params: Params, now: Millis): void
   /**
