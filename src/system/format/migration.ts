@@ -22,7 +22,7 @@ const toKey = (name: string): Scalar => Object.assign(new Scalar(name), { source
 function convertPlaceholders(document: Document, owner: YAMLMap): void {
   for (const [name, guess] of Object.entries(GUESSES)) {
     const node = owner.get(name, true)
-    // For traffic, the comment follows the whole mapping instead of the `rate` value.
+    // The `# placeholder` comment for traffic follows its whole mapping instead of the `rate` value.
     const commented = name === 'rate' ? owner : node
     if (!isScalar(node) || node.value !== guess || !PLACEHOLDER.test(commented?.comment ?? '')) continue
     if (!owner.has('guessed')) owner.set(toKey('guessed'), document.createNode({}, { flow: true }))
