@@ -16,7 +16,7 @@ const cacheFolder = fileURLToPath(new URL(`../../node_modules/.cache/sucrase-${v
 
 if (isMainThread) registerSourceHook()
 
-/** Applies the hook to the calling thread. */
+/** Makes the calling thread load source files as the bundler would. Only the main thread does so automatically. */
 export function registerSourceHook() {
   registerHooks({ load })
 }
