@@ -11,14 +11,14 @@ interface DroppedWorkProps {
   readonly tone?: Tone
   readonly object?: string
   /**
-   * The time since the count last grew. In a comparison, which shows no count, an old heap fades so that it does not
-   * look like ongoing harm.
+   * The time since the count of dropped work last grew. A comparison shows no count, so there an old heap of dropped
+   * work fades, or it would look like ongoing harm.
    */
   readonly sinceLatest?: Millis
 }
 
 const MAX_SHAPES = 10
-/** In a comparison, a heap keeps its colour for this long after it has stopped growing. */
+/** In a comparison, a heap of dropped work keeps its colour for this long after it has stopped growing. */
 const LINGER: Millis = 10_000
 
 /** Work that left the system unfinished: a heap that gains a shape each time the count doubles. Empty at zero. */
