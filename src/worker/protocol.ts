@@ -237,7 +237,7 @@ export interface Samples {
   readonly values: Readonly<Record<string, Float64Array>>
   /** By probe, for the gauges that have peaks or dips between their values. */
   readonly extremes?: Readonly<Record<string, Extremes>> | undefined
-  /** By counter, its growth from the last entry of `time` to the current position. */
+  /** For each counter, its growth from the last sample to the current position. */
   readonly sinceLast?: Readonly<Record<string, number>> | undefined
   /** Probe values at the current position, which is usually between two samples. */
   readonly here: Readings & { readonly time: Millis }
