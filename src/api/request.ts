@@ -94,7 +94,7 @@ export interface RunRequest {
   }
   /** The preset that the scenario was based on before the client's changes. */
   readonly preset: string | undefined
-  /** Set after the import of a mechanism. */
+  /** The assumed values and the source of each setting. Set only if a mechanism's configuration was imported. */
   readonly imported?: Pick<ImportedWorld, 'assumed' | 'sources'> | undefined
   /** The settings in use that an import could not read, and for which the client has not supplied a value. */
   readonly unread: readonly string[]
