@@ -28,7 +28,7 @@ export interface LiveDiagramSettings {
   readonly pinned: string | undefined
   /** The state or transition that the learner points at in a lesson's text. */
   readonly featured: string | undefined
-  /** Set while the run is paused at a stop. */
+  /** What to emphasise while the guide or the walkthrough has paused the run to explain an event. */
   readonly subject?: Subject | undefined
   /** The transitions that the user's own request has taken. */
   readonly tracked: readonly string[]

@@ -12,7 +12,7 @@ import { type ParsedGraph, readGraph } from './parsed-graph.ts'
 import { type SequenceLayout, type SequenceModel, writeSequence } from './sequence-markup.ts'
 import { loadDiagramFont } from './text-metrics.ts'
 
-/** Takes the place of Mermaid's layout of a state machine or a flowchart. */
+/** Computes the positions in a state machine or a flowchart, in place of Mermaid's own layout. */
 export type GraphLayout = (graph: ParsedGraph) => GraphGeometry
 
 type LayeredLayout = Extract<LaidOut, { kind: 'graph' }>['layout']

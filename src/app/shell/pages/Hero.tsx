@@ -41,7 +41,7 @@ interface HeroProps {
 
 /** The top of the home page: what Setpoint is, the ways into the playground and the course, and a system to break. */
 export function Hero({ listed, children }: HeroProps) {
-  // The session keeps the previous page's lab until the first lab has loaded, so check that this is the right one.
+  // The session keeps the previous page's lab until the home page's demo lab has loaded, so check which one it has.
   const lab = useSession(({ lab }) => (lab && lab.id === labIds[0] && !runsDesign(lab) ? lab : undefined))
   return (
     <section className="hero">

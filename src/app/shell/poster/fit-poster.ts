@@ -58,7 +58,7 @@ export function arrangeOverview(
 ): void {
   const { width } = measure(overview)
   const needed = requiredHeights(withoutNeedlessFold(all, width), width)
-  // Set this before measuring, because the CSS derives the stage's height from it.
+  // Set the diagram's size class before measuring, because the CSS derives the height of the figures' area from it.
   if (visual === 'picture') overview.dataset['leading'] = needed.min > USUAL_DIAGRAM.min ? 'tall' : 'usual'
   const { height } = measure(overview)
   const usual = layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT

@@ -3,11 +3,11 @@
 import type { Chapter } from '../../../worker/protocol.ts'
 import type { Slide } from './slide.ts'
 
-/** A lesson's first slide. */
+/** The address of a lesson's first slide. */
 export const TITLE_ADDRESS = 'title'
-/** The only slide of a run, or of an incident without beats. */
+/** The address of the only slide of a run, or of an incident with nothing to narrate. */
 export const RUN_ADDRESS = '1'
-/** The last slide of any presentation. */
+/** The address of the last slide of any presentation. */
 export const HANDOVER_ADDRESS = 'handover'
 const COMPARISON_ADDRESS = 'comparison'
 

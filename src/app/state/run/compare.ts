@@ -80,7 +80,9 @@ export function compare(other: Comparison, time?: Millis): void {
   showDifference(false)
 }
 
-/** Goes back from a test incident of Compare settings to the user's own run, and keeps comparing the same settings. */
+/**
+ * Leaves a test incident that a comparison of settings opened, and compares the same settings on the user's own run.
+ */
 export function leaveIncident(): void {
   const { comparison } = useSession.getState()
   if (comparison.kind !== 'settings' || comparison.ownRun === undefined) return

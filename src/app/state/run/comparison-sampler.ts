@@ -96,7 +96,8 @@ export class PeriodSampler {
       resolved,
       scenario.acts.findLast(({ at }) => at <= furthest)?.at ?? 0,
       0,
-      // Extend the period to a test run's outcome, such as a pod's third restart, so that the totals include it.
+      // Extend the compared period to a test run's outcome, such as a pod's third restart, so that the totals include
+      // it.
       selectShownBreakingPoint(useSession.getState())?.position?.time,
     )
     const isOpen = planned.earliestEnd === undefined

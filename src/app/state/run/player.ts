@@ -89,8 +89,8 @@ class Turn {
   }
 
   /**
-   * Plays at a speed up to a position, past any breakpoint. Resolves with false if playback pauses or the move is
-   * cancelled first.
+   * Plays up to a position at the given speed, ignoring breakpoints. Resolves with false if playback pauses or the move
+   * is cancelled first.
    */
   playTo(to: Position, travelSpeed: number, signal: AbortSignal): Promise<boolean> {
     if (signal.aborted) return Promise.resolve(false)
@@ -188,12 +188,17 @@ export function takePlayer(owner: PlayerOwner, signal?: AbortSignal): Turn {
 
 const findPausePointTurn = (): Turn | undefined => turns.find(({ state }) => isPausePointOwner(state.owner))
 
-/** Cancels the pause point of a scenario, lesson step or preview, unless the run is set aside and will be restored. */
+/**
+ * Cancels the planned pause of a scenario, lesson step or preview, unless its run is set aside and will be restored.
+ */
 export function dropPausePoint(): void {
   if (!useSession.getState().borrowing?.lent) findPausePointTurn()?.release()
 }
 
-/** Pauses and jumps to a position. Unlike a seek by the user, it does not end a feature that has borrowed the run. */
+/**
+ * Pauses and jumps to a position. Unlike a seek by the user, it does not end a feature that has temporarily taken over
+ * the run, such as the walkthrough.
+ */
 export async function jumpTo(to: Position): Promise<void> {
   suspendPlayback()
   await sendCommand({ kind: 'go', to, jump: true, budget: SEEK_TIME_BUDGET }, true)

@@ -274,7 +274,7 @@ function handleDisconnect(failure: unknown): void {
   }
   const retry = (): void => {
     failures = 0
-    // Drop the connection: a job or a command may have started another worker meanwhile, which has failed too.
+    // Drop the connection first: another worker may have been started since the failure, and have failed too.
     scheduler?.disconnect()
     useSession.setState({ playing })
     again()

@@ -1,7 +1,9 @@
 // The state of the player, which pauses playback for features such as the guide. Only `run/player.ts` changes it.
 import type { Position, Stop } from '../../../worker/protocol.ts'
 
-/** The features whose only stop is the run's pause point. `preview` is the run that previews a task's answer. */
+/**
+ * The features that pause the run only once, at a planned point. `preview` is the run that previews a task's answer.
+ */
 const PAUSE_POINT_OWNERS = ['scenario', 'lesson', 'preview'] as const
 
 /**
@@ -58,11 +60,11 @@ export const selectPausePoint = ({ player }: WithPlayer): Position | undefined =
 
 export const selectPlayerStatus = ({ player }: WithPlayer): PlayerStatus => player?.status ?? 'ready'
 
-/** Selects the guide's stop at which the run is paused, if any. */
+/** Selects the event at which the guide has paused the run, if any. */
 export const selectGuideStop = ({ player }: WithPlayer): Stop | undefined =>
   player?.owner === 'guide' && player.status === 'ready' ? (player.stops[player.index] as Stop) : undefined
 
-/** Selects the guide's stop at which the run is paused, or else the one that playback is heading for. */
+/** Selects the event at which the guide has paused the run, or else the one at which it will pause next. */
 export function selectGuideTarget({ player }: WithPlayer): Stop | undefined {
   if (player?.owner !== 'guide') return undefined
   return selectGuideStop({ player }) ?? (player.stops.find(({ position }) => position === player.destination) as Stop)

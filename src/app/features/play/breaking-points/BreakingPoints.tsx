@@ -23,7 +23,7 @@ const MAX_SCALES_ON_TABLET = 3
 interface ResultProps extends ListEntry {
   /** The result that this breaking point had before the user last changed the settings. */
   readonly earlier: BreakingPointResult | undefined
-  /** True if the result belongs to another lab than the open one. */
+  /** True if the result comes from a lab other than the open one. */
   readonly isElsewhere: boolean
   /** True while the result shown is still that of the previous settings, because the new search has not reached it. */
   readonly isOutdated: boolean

@@ -57,7 +57,7 @@ function usePrompt({ lab, tab }: GuideProps): Prompt | undefined {
   return useSessionItems((session) => {
     const offer = readOffer(session)
     if (offer || isReceived || isInTask || selectTestRun(session)) return offer
-    // Hide the guide bar in other views and in comparisons, which need its height.
+    // Outside the Overview tab, and in comparisons, hide the guide bar, because those views need its height.
     if (tab.kind !== 'overview' && session.player?.owner !== 'guide' && !ending.answer) return undefined
     const prompt = readPrompt(lab, session, ending, isStacked)
     if (session.comparison.kind === 'none' || prompt?.action === 'answer') return prompt

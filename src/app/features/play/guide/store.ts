@@ -6,7 +6,7 @@ import type { PhoneVisual } from '../../../state/page/panels.ts'
 export interface GuideProps {
   readonly lab: AnyLab
   readonly tab: ViewTab
-  /** The one figure that a phone shows. */
+  /** The figure on screen on a phone, which shows only one at a time. */
   readonly visual: PhoneVisual | undefined
 }
 

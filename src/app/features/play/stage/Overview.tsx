@@ -30,7 +30,10 @@ function useUnguidedValue(value: boolean): boolean {
   return isGuided ? kept : value
 }
 
-/** The figure that a phone shows if only one fits. While the guide shows its long conclusion, that is the diagram. */
+/**
+ * Returns the figure to show on a phone that fits only one. While the guide shows its long conclusion, it is the
+ * diagram.
+ */
 function useMainFigure(visual: PhoneVisual | undefined, fitsDiagram: boolean): PhoneVisual | undefined {
   const isAnswering = useGuideSentence() === 'answer'
   return visual && isAnswering && fitsDiagram ? 'diagram' : visual
@@ -78,8 +81,7 @@ export function Overview({ lab, tab, natural, visual, maps }: OverviewProps) {
   const open = hasSystemView && (arrangement !== 'column' || (override ?? (fits || diagram === DESIGN || isUsed)))
   const marginBottom = lab.play?.sendOne && !natural ? toRem(picture.labelRoom) : undefined
   const diagramSize = fitsBoth && needed.min > USUAL_DIAGRAM.min ? 'tall' : 'usual'
-  // A hidden diagram keeps its width. In a wider box it would need less height, reappear, and be hidden again in a
-  // loop.
+  // Keep a hidden diagram's width. In a wider box it would need less height, reappear, and be hidden again in a loop.
   const diagramWidth = arrangement === 'picture' && width > 0 ? toRem(width) : undefined
   const Chevron = open ? ChevronUp : ChevronRight
   const heights = {

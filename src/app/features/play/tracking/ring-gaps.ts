@@ -2,7 +2,7 @@
 
 /** The furthest that the ring's stroke extends outside its object, in pixels. */
 const RING_REACH = 5
-/** In pixels: the space between a word and the ends of the line. */
+/** The space in pixels between a label and the ends of the ring's stroke on either side of it. */
 const CLEARANCE = 2
 
 const grow = ({ x, y, width, height }: DOMRect, dx: number, dy: number): DOMRect =>

@@ -43,7 +43,7 @@ let latest: { readonly plan: ImportPlan; readonly received: string | undefined }
 /** Returns the load and backend settings that the user has changed in a run that did not start from an import. */
 function findOwnSurroundings(lab: AnyLab, rules: ImportRules, current: ParamValues): ParamValues {
   const session = useSession.getState()
-  // A paste on the home page can be read before the lab's run has started. The user has then changed nothing.
+  // Pasted text can be imported before the lab's run has started, in which case the user has changed nothing.
   if (session.frame?.scenario.lab !== lab.id) return {}
   const prepared = useLesson.getState().active?.scenario.params ?? getPresetParams(lab, session.preset)
   const unchanged = { ...defaults(lab.params), ...rules.surroundings } as ParamValues

@@ -41,7 +41,7 @@ function getPointAtLength(this: Element, length: number): Point {
   return points.at(-1)!
 }
 
-/** The box of a rectangle, a polygon or a cylinder. */
+/** Implements `getBBox` for rendering without a browser. It supports a rectangle, a polygon and a cylinder. */
 function getBBox(this: Element): Pick<DOMRect, 'x' | 'y' | 'width' | 'height'> {
   if (this.localName === 'polygon') {
     const points = readPoints(this.getAttribute('points'))

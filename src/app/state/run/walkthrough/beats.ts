@@ -79,7 +79,7 @@ class Walkthrough {
       if (!found?.beats.length) return useWalkthrough.setState({ text: found ? NOTHING : STOPPED })
       const incident = { ...found, from: Math.min(found.from, Number(since ?? Infinity)) }
       const last = this.#lab.play!.without.label(paramsAt(this.#lab, frame.scenario, incident.to))
-      // The last stop is the comparison, whose position is not known yet.
+      // The walkthrough ends with a comparison, whose position in the run is not known yet.
       this.#turn.setStops([...incident.beats, {}])
       useWalkthrough.setState({ incident, titles: [...incident.beats.map(({ title }) => title), last] })
       zoomTo(rangeBetween(incident.from, incident.to, this.#lab.sampleInterval))
