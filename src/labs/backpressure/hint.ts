@@ -7,14 +7,17 @@ type Seen = Observation<typeof params>
 /** A long overload leaves a backlog that takes minutes to send, so the guide watches it drain for at most this long. */
 const MAX_DRAIN = 30_000
 
-/** Counts the items that a burst lost. It compares with the previous step, since the loss precedes the first sample. */
+/**
+ * Counts the items that a burst lost, relative to the guide's previous step, since the loss precedes this step's
+ * samples.
+ */
 const countBurstLoss = (before: Seen, burst: Seen): number => burst.value('lost') - before.value('lost')
 
 const countEarlierLoss = (before: Seen, burst: Seen, whole: Seen): number =>
   whole.growth('lost') - countBurstLoss(before, burst)
 
 /**
- * Whether a burst went into the backlog of a producer that was still behind, and so never reached the queue at once.
+ * Whether a burst only joined the backlog of a producer that was still behind, and so never hit the queue all at once.
  */
 const hasJoinedBacklog = ({ growth, lasted, value }: Seen): boolean =>
   lasted >= 4000 && value('backlog') > 0 && value('depth') <= 1 && growth('machine.relaxes') === 0

@@ -34,7 +34,8 @@ export const hint: Hint<typeof params> = {
       effect: 'hang half the pods',
       watch: 'requests avoid the hung pods',
       event: 'killed',
-      // After 36 s, the health checks have prevented more failures than the earlier database outage caused.
+      // Wait 36 s, by which time the health checks have prevented more failures than the earlier database outage
+      // caused.
       until: ({ growth, lasted }) => lasted >= 36_000 && growth('restarts') > 0,
     },
   ],

@@ -14,7 +14,7 @@ export const importWorld: ImportWorld<typeof params> = {
     patternEvery: 4000,
     background: 2,
     gaps: 'even',
-    // A bucket has no window, so this only sets the period over which the charts count its calls.
+    // A token bucket has no window, so this only sets the period over which the charts count its calls.
     window: 3000,
   },
 }

@@ -25,7 +25,7 @@ export const hint: Hint<typeof params> = {
       isComparison: true,
       effect: 'give each shop a quota',
       watch: 'a sale stop at its limit',
-      // The current sale may have sold out before the switch, so wait for a sale in which merging oversells the stock.
+      // The current sale may have sold out before the strategy changed, so wait for a sale in which merging oversells.
       until: ({ growth, lasted, params: { stock }, value }) =>
         lasted >= 4000 && growth('buyer.rightYes') >= 10 && value('rights') >= 58 && value('merge') > stock,
     },

@@ -21,7 +21,7 @@ const isBeingSent = ({ inFlight, rumor }: RumorSpread): boolean => rumor.infecti
 export const isOnItsWay = (spread: RumorSpread, { antiEntropy }: GossipParams): boolean =>
   spread.complete === NEVER && (isBeingSent(spread) || (antiEntropy > 0 && spread.rumor.informed > 0))
 
-/** Counts the rumors that stopped spreading before reaching every running node, including the one in the picture. */
+/** Counts the rumors, including the one being shown, that stopped spreading before they reached every running node. */
 export function countIncompleteRumors(world: GossipWorld, params: GossipParams): number {
   const isIncomplete = world.number !== 0 && world.complete === NEVER && world.rumor.informed < world.replicas.up
   return world.incompleteRumors + Number(isIncomplete && !isOnItsWay(world, params))

@@ -44,7 +44,7 @@ export interface ProbeRun {
 /** How many runs of each probe the picture can show. */
 export const PROBE_RUNS_KEPT = 6
 
-/** What a request needs from the dependencies. */
+/** What a request needs from the service's dependencies, such as the cache and the external API. */
 export interface RequestNeeds {
   readonly cached: boolean
   readonly needsApi: boolean
@@ -63,9 +63,9 @@ export interface StalledRequest extends RequestNeeds {
 
 /** The work that is waiting for a hung process, and that continues if the process resumes without a restart. */
 export interface Stall {
-  /** By probe source: the latest probe run that found the process hung, with its ID in the event log. */
+  /** For each kind of probe, its latest run that found the process hung, with that run's ID in the event log. */
   probes: Record<number, { readonly run: number; readonly subject: number }>
-  /** By check source: the result that each health check had cached before the hang. */
+  /** For each health check, the result that it had cached before the hang. */
   results: Record<number, CachedResult>
   /** By sequence number: the requests whose callers are still waiting. */
   readonly requests: Record<number, StalledRequest>
