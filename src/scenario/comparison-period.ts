@@ -141,9 +141,9 @@ const sumViolations = (lab: AnyLab, { outcome }: RunSample): number =>
   )
 
 /**
- * Whether the compared run that `side` selects has recovered by the last sample. Two problems never end, so a
- * comparison does not wait for them: a warning from before the incident, such as that the mechanism is off, and the
- * failed status that a broken guarantee leaves behind.
+ * Whether one of two compared runs, chosen by `side`, has recovered by the last sample. It ignores two problems that
+ * never end: a warning from before the incident, such as that the mechanism is off, and the failed status that a broken
+ * guarantee leaves behind.
  */
 function hasRecovered(lab: AnyLab, samples: readonly PairSample[], side: Side): boolean {
   const now = samples.at(-1)?.time ?? 0

@@ -150,7 +150,7 @@ class EpisodeReader {
     const declared = this.#lab.acts[button]
     if (!declared) return
     const changed = Object.keys(changes).filter((name) => changes[name] !== this.#params[name])
-    // Also end any fault whose `endedBy` is this button, even if the button restores a different setting of that fault.
+    // Also end any fault that names this button as its `endedBy`, even if the button restores another of its settings.
     const named = [...this.#latest].flatMap(([name, { peak }]) =>
       this.#lab.acts[this.#acts[peak]!.do ?? '']?.endedBy === button ? name : [],
     )

@@ -20,7 +20,7 @@ const MARKER = 'placeholdername'
 
 const withoutComments = (text: string): string => text.replace(/(?:^|\s)(?:#|\/\/) .*/gm, '')
 
-/** Finds the name that an exporter gives a resource that was not imported. */
+/** Finds the example name that an exporter writes when the user has not imported a resource with its own name. */
 function findExampleName(exporter: Exporter<Params>, values: ParamValues): string | undefined {
   const at = withoutComments(exporter.text(values, MARKER)).indexOf(MARKER)
   return at < 0 ? undefined : /^[\w-]+/.exec(withoutComments(exporter.text(values)).slice(at))?.[0]

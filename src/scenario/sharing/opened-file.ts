@@ -1,4 +1,5 @@
-// This is separate from `file.ts`, which is in the initial bundle, because locating a syntax error needs a JSON parser.
+// Parses scenario files that a user opens. It is separate from `file.ts`, which is in the initial bundle, because
+// locating a syntax error needs another JSON parser.
 import type { AnyLab } from '../../contract/lab.ts'
 import { describeJsonError } from '../../formats/syntax/json-error.ts'
 import { cleanPastedText } from '../../formats/syntax/pasted.ts'

@@ -159,7 +159,7 @@ export async function editConfiguration(
     const stated = ownerOf(key)?.original.set[key]
     return stated !== undefined && applyDependentBounds(lab.params, { ...current, [key]: stated })[key] === current[key]
   }
-  // A setting whose control is hidden in this run can still affect the file.
+  // A changed setting whose control is hidden still counts if it changes the generated file.
   const isStated = (key: string): boolean => {
     const generate = ownerOf(key)?.context.format?.generate
     return generate !== undefined && generate(current) !== generate({ ...current, [key]: imported[key]! })

@@ -37,7 +37,7 @@ function compare(
 ): readonly KeyChange[] {
   const old = byKey(before)
   const next = byKey(after)
-  // List removals first, because a key such as `nodelay` would mask the effect of the key that replaces it.
+  // List removals first, because a key such as NGINX's `nodelay` would mask the effect of the key that replaces it.
   return [...[...old.keys()].filter((id) => !next.has(id)), ...next.keys()].flatMap((id) => {
     const from = old.get(id)
     const to = next.get(id)

@@ -43,7 +43,8 @@ function sizeOf(value: unknown): number | undefined {
 function respell(written: string, { from, to }: KeyChange): string | undefined {
   if (PLACEHOLDER.test(written)) return undefined
   const wanted = String(to?.value)
-  // Replace a list only if it equals the generated one, because it may hold words that Setpoint does not model.
+  // Replace a list only if it equals the one generated from the old settings. Otherwise it may hold words that Setpoint
+  // does not model.
   const writtenSize = sizeOf(written.replaceAll(' ', ''))
   const isList = /[\s,]/.test(wanted) || (/[\s,]/.test(written) && writtenSize === undefined)
   if (isList) return written === String(from?.value) ? wanted : undefined

@@ -29,7 +29,8 @@ export interface EditContext {
   /** The name of the breaker, limit or route that the user selected, if any. */
   readonly wanted: string | undefined
   /**
-   * The exporter for the text's format, and a function that generates a file for the entry. Undefined if there is none.
+   * The exporter for the text's format, and a function that generates a file in that format from given settings.
+   * Undefined if no exporter writes the format.
    */
   readonly format:
     | { readonly exporter: Exporter<Params>; readonly generate: (values: ParamValues) => string }
@@ -69,7 +70,10 @@ export class TextEditor {
    */
   #nearest: ParamValues = {}
 
-  /** `values` supplies the current value of any setting that the draft does not state. `changes` are those to write. */
+  /**
+   * `changes` are the settings to write. `values` supplies the current value of any setting that the text does not
+   * state.
+   */
   constructor(context: EditContext, start: Draft, values: ParamValues, changes: ParamValues) {
     this.#context = context
     this.#start = start
@@ -118,7 +122,8 @@ export class TextEditor {
       const before = await readDraft(this.#context, original, name)
       const after = await readDraft(this.#context, text, name)
       if (isSameJson(before?.set, after?.set)) continue
-      // If the entry was selected by an alias, its real name is in `names` too, and must not count as another entry.
+      // If the user selected the entry by an alias, its real name is also in `names`, and must not count as another
+      // entry.
       if (!isOwnFound && isSameJson(before?.set, set)) isOwnFound = true
       else affected.push(name)
     }
