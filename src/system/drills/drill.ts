@@ -125,7 +125,8 @@ export interface PlaceVerdict {
   readonly isRight: boolean
   readonly text: string
   /**
-   * Set if the answer names a valid cause other than the planted one. `text` then describes the change that proved it.
+   * Set if the learner names a valid cause other than the one that the drill planted. `text` then describes the change
+   * that proved it.
    */
   readonly isAlternative?: true
 }
