@@ -20,7 +20,10 @@ const INPUTS = join(FOLDER, 'inputs.json')
 const THEMES = ['light', 'dark']
 /** In this window a picture is at its narrowest short of the phone layout, so its objects are largest in a card. */
 const WINDOW = { width: 1290, height: 900 }
-/** Twice the width of a card in CSS pixels, for dense screens. The home page downloads every lab's picture. */
+/**
+ * The width of a lab's picture on the home page, in image pixels: twice its card's, for dense screens. It is no larger,
+ * because that page downloads every lab's picture.
+ */
 const CARD_WIDTH = 336
 /** Times in playback, in milliseconds. The picture shows the trouble and the mechanism's response. */
 const FAULT_AT = 2000
