@@ -49,7 +49,7 @@ export function getBareUnit({ noun, unit }: Notation): string {
 
 function parseAnswer(text: string, { noun, unit }: Notation): number | undefined {
   const { value } = parseQuantity(text, noun ?? unit, unit === 'ms' ? 1000 : 1)
-  // The field is followed by "/s", so "5 calls" reads as "5 calls/s".
+  // The answer field is labelled "/s", so accept "5 calls" as "5 calls/s".
   return value ?? (unit === '/s' ? parseQuantity(`${text}/s`, unit, 1).value : undefined)
 }
 
