@@ -73,7 +73,7 @@ async function execute(
     !(args.lab ?? args.source ?? args.system ?? args.preset)
   ) {
     const { searchEveryLab } = await import('./sim-every-lab.ts')
-    // Every lab is tried anyway, so a lab that rejects a file gets no list of other labs to suggest.
+    // Every lab is tried anyway, so the error of a lab that rejects a file need not suggest other labs.
     return await searchEveryLab(args, given, (own, lab) => importAll(own, [lab], []), onProgress)
   }
   const labs = given ?? (await loadLabsOfCommand(args))

@@ -77,7 +77,7 @@ export async function exportConfiguration(
         : '--diff needs --import with a configuration file of a lab.',
     )
   if (!rules || !isOwn || args.generate) return generate(request, args.export!, resourceName)
-  // An assumed value can change along with a `--set` option. That is not an edit by the user, so leave it out.
+  // An assumed value can change as a side effect of a `--set` option. That is not the user's edit, so leave it out.
   const imported = pick(
     pickConfigured(lab, rules, outcome, unchanged().shared.scenario.params),
     (key) => request.imported?.sources[key] !== 'assumed' || args.act.length > 0,
