@@ -98,7 +98,7 @@ export interface ConclusionNote {
 
 /** Two to four steps that answer a lab's question. Play's hint and `tests/conclusions/` both follow them. */
 export interface Hint<P extends Params = Params> {
-  /** What the mechanism is for, in everyday words and at most 90 characters. It stands above the controls. */
+  /** What the mechanism is for, in everyday words and at most 90 characters. It is shown above the controls. */
   readonly purpose?: string
   /**
    * How to size the mechanism, in at most 110 characters. The guide shows it with its conclusion, so it should name

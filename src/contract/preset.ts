@@ -69,7 +69,7 @@ export interface Preset<P extends Params> {
   readonly shows: { readonly by: Millis; readonly parts: Readonly<Record<string, number>> }
 }
 
-/** The inputs of a preset's run, apart from the defaults. */
+/** A preset's seed, actions and the parameters that it sets. The lab's defaults supply the other parameters. */
 export interface PresetInputs {
   readonly seed: number
   readonly params: ParamValues
