@@ -78,7 +78,7 @@ export const quickJs = () => ({
 })
 
 /**
- * Makes a bundle read the binary from a script of a built site, instead of including a second copy.
+ * Makes a bundle read the QuickJS binary from a script of the built site, instead of including a second copy.
  *
  * @param {string} siteDir
  * @param {string} outDir the folder of all the bundle's chunks
