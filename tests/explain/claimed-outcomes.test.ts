@@ -1,11 +1,10 @@
 // A beat claims only the outcome that its event guarantees.
 import { expect, test } from 'vitest'
 import { startRun } from '../../src/experiment/condition.ts'
-import { beats as healthBeats } from '../../src/labs/health-checks/beats.ts'
 import { partRegistry as healthParts } from '../../src/labs/health-checks/diagrams/parts.ts'
-import type { HealthWorld } from '../../src/labs/health-checks/model/world.ts'
 import { type FleetWorld, PULL } from '../../src/labs/push-or-pull/model/world.ts'
-import { openLink, tellLink } from './ask-beats.ts'
+import { openLink, playForBeats, tellLink } from './ask-beats.ts'
+import { askWhy } from './play.ts'
 
 const tell = async (link: string): Promise<string> =>
   (await tellLink(link)).beats.map(({ text, title }) => `${title} ${text}`).join(' ')
@@ -44,12 +43,96 @@ test('an early refresh is not told as finished when it starts', async () =>
   ))
 
 test('a pod that passes its probes is not said to be back while it is ejected', async () => {
-  const { lab, scenario } = await openLink('#/health-checks/play?at=20000')
+  const link =
+    '#/health-checks/play?outliers=true&outlierOne=true&outlierErrors=1&outlierEjection=120000&acts=3000:hang&at=40000'
+  const { lab, scenario, time } = await openLink(link)
   const run = startRun(lab, scenario)
-  run.advance({ time: 20_000, event: Infinity })
-  const rule = healthBeats.mechanism!.rules.find(({ parts }) => parts?.includes(healthParts.parts.flow.letsIn))!
-  const tellReturn = () => rule.tell({ params: run.params, world: run.world } as never, { replica: 0 })
-  expect(tellReturn()).toMatchObject({ title: 'A pod came back.' })
-  ;(run.world as HealthWorld).outliers[0]!.ejected[0] = 1
-  expect(tellReturn()).toBe(false)
+  run.advance({ time, event: Infinity })
+  expect(run.tally.counts[healthParts.parts.flow.letsIn]).toBe(1)
+  const told = await tell(link)
+  expect(told).toContain('The load balancer ejected a pod.')
+  expect(told).not.toContain('A pod came back.')
+})
+
+// Each row gives a run, what its story says, and the claim that the run would make false.
+test.each([
+  [
+    'an outage that has just ended is the reason for a rejection, and not the slow calls that are set now',
+    '#/cascading-timeouts/play?v=2&s=5&arrivalRate=0.033&peakPeriod=600000&patience=300000&callTimeout=120000&' +
+      'reserve=1200&step=30000&retryBackoff=6000&serviceTime=30000&hopTime=60&ownWork=600&' +
+      'acts=503100:stop;599640:slowShare=0.72;916200:start&at=930000&end',
+    'was rejected**. Calls had piled up while C was stopped.',
+    'was rejected**. Slow calls',
+  ],
+  [
+    'rejecting an expired backlog does not mean that every call is rejected',
+    '#/cascading-timeouts/play?arrivalRate=0.2&retryAttempts=0&callTimeout=1000&timeouts=same&begins=canFinish&' +
+      'cancels=false&acts=3000:stop;19000:start&at=19500',
+    'Late calls were rejected.',
+    'Every call is rejected.',
+  ],
+  [
+    'an open breaker keeps the recovery timeout that it opened with',
+    '#/circuit-breaker/play?acts=3000:kill;7000:heal;7500:openWait=60000&at=8000',
+    'recovery timeout is 5 s',
+    'recovery timeout is 1 min',
+  ],
+  [
+    'a breaker is not said to have counted failures that it ignores',
+    '#/circuit-breaker/play?countsConnectionErrors=false&acts=3000:connectionErrors=0.9&at=8000',
+    'None is in the breaker’s current count',
+    'has counted failed calls',
+  ],
+  [
+    'a short pause is not blamed for an expiry that a partition caused',
+    '#/distributed-lock/play?ttl=10000&workTime=30000&acts=3000:cut;4000:pause(time=500)&at=16000',
+    'was cut off and could not renew',
+    'was paused and could not renew',
+  ],
+  [
+    'a rogue producer is not said to slow down',
+    '#/backpressure/play?disobedient=1&acts=3000:stop&at=8000',
+    'Some producers slowed down.',
+    'The producers slowed down.',
+  ],
+  [
+    'the crash of a starting instance does not reduce the capacity',
+    '#/autoscaling/play?startUp=120000&acts=20000:outage;25000:outage;50000:kill&at=60000',
+    'No instance serves after a crash.',
+    'left no instance',
+  ],
+  [
+    'a rumor that a partition confines is not said to die out early',
+    '#/gossip/play?acts=3000:partition&at=15000',
+    'A rumor ended during the partition.',
+    'died out early',
+  ],
+  [
+    'anti-entropy still spreads a rumor that nodes have stopped repeating',
+    '#/gossip/play?antiEntropy=20000&k=1&acts=3000:loss=0.5&at=10000',
+    'only anti-entropy still spreads it',
+    'no node spreads it',
+  ],
+  [
+    'pods get no traffic without requests',
+    '#/health-checks/play?acts=3000:arrivalRate=0;6000:hang&at=8000',
+    'Every pod could get traffic.',
+    'Every pod gets traffic.',
+  ],
+])('%s', async (_, link, truth, falsehood) => {
+  const told = await tell(link)
+  expect(told).toContain(truth)
+  expect(told).not.toContain(falsehood)
+})
+
+test('Why does not blame the stop rule when nodes send nothing across a partition', async () => {
+  const { lab, scenario, time } = await openLink(
+    '#/gossip/play?v=2&s=14&roundPeriod=5000&heartbeatInterval=10000&suspectAfter=40000&deadAfter=50000&' +
+      'probeInterval=10000&probeTimeout=5000&gossipInterval=2000&gossipToDead=300000&exchangeInterval=50000&' +
+      'latency=2000&slowDelay=10000&acts=53570:partition;109370:loss=0.04;111980:loss=0.12;115450:loss=0.24;' +
+      '117540:loss=0.36;120330:loss=0.44;122460:loss=0.48;216020:loss=0.36;218740:loss=0.12;221090:loss=0&at=337690&end',
+  )
+  const told = askWhy(await playForBeats(lab, scenario, time)).reasoning!.join(' ')
+  expect(told).toContain('Partition')
+  expect(told).not.toContain('died out early')
 })

@@ -191,5 +191,5 @@ test('JSON has the same list', async () => {
 test('a lock is not said to pass to the client whose own delayed write conflicts', async () => {
   const { stdout } = await runSimCommand('--lab distributed-lock --until 30s --json'.split(' '))
   expect(stdout).toContain('write from an earlier grant arrived')
-  expect(stdout).not.toMatch(/Client (\d) wrote after the lock had passed to client \1/)
+  expect(stdout).not.toMatch(/Client (\d)’s write arrived after the lock had passed to client \1/)
 })

@@ -16,7 +16,7 @@ import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, GatewayWorld>
 
-const { gates, users } = partRegistry.parts
+const { breaker, gates, users } = partRegistry.parts
 const { onEvent, onState } = createBeatRules<typeof params, GatewayWorld>()
 
 /** Why a legitimate request failed at each stage. */
@@ -31,9 +31,9 @@ const stages: Readonly<Record<GatewayStage, string>> = {
 }
 
 /** The gateway sheds load at the token stage too, before it checks any token. */
-function explainFailure({ params: { maxRequests }, world: { incident } }: Run): string {
+function explainFailure({ world: { incident } }: Run): string {
   if (incident.stage === 'token' && incident.tokenFailure === 'crowded')
-    return `the gateway was at its limit of ${formatCount(maxRequests, 'concurrent requests')}`
+    return 'the gateway was at its limit of concurrent requests'
   if (incident.stage === 'token' && incident.tokenFailure === 'busy')
     return 'too many token checks were queued at the gateway'
   return stages[incident.stage]
@@ -72,7 +72,7 @@ function describePool(run: Run): string {
   const ejected = countEjected(run)
   return ejected > 0
     ? `${ejected} of ${formatCount(pooledBackends(run.world).length, 'backends')} ${pluralize(ejected, 'is', 'are')} ejected.`
-    : 'Every backend is in use.'
+    : 'No backend is ejected.'
 }
 
 /** Describes whether a limit rejects the flood before or after the token check, and what that costs or saves. */
@@ -114,7 +114,7 @@ const outcomes: Outcomes<typeof params, GatewayWorld, GatewayStatus> = {
     const isOnlyFlood = noisyRate > 0 && officeUsers <= 1 && run.world.incident.stage === 'address'
     const { text, title } = (isOnlyFlood && describeLimitedFlood(run)) || {
       title: 'Requests have just failed.',
-      text: `The latest request failed because ${explainFailure(run)}.`,
+      text: `A request last failed because ${explainFailure(run)}.`,
     }
     return { title, text: `${text} ${describeLosses(run)}` }
   },
@@ -153,10 +153,12 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
           index >= 0 && {
             title: `The gateway ejected backend ${index + 1}.`,
             text:
-              `Backend ${index + 1} failed too often because of ` +
+              `Backend ${index + 1} failed too often, most recently because of ` +
               `${ejectionCauses[world.backends[index]!.lastFailure]}, ` +
               `so ${guard === 'breaker' ? 'its circuit breaker' : 'the gateway'} **ejected** it: ` +
-              'requests avoid it for a while.',
+              (world.backends[index]!.state === 'usedAnyway'
+                ? 'only panic mode still uses it.'
+                : 'requests avoid it for a while.'),
             object: `backend${index + 1}`,
           }
         )
@@ -220,7 +222,7 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
           countEjected(run) === 0 && {
             title: 'Every backend is back in use.',
             text:
-              `${run.params.guard === 'breaker' ? 'Test requests succeeded' : 'The ejection has ended'}, ` +
+              `${run.since(breaker.recovers) > 0 ? 'Test requests succeeded' : 'The ejection has ended'}, ` +
               'so **every backend is back in use**.',
           },
       ),

@@ -115,12 +115,12 @@ function isInLongCooldown({ params: { startUp }, world }: Run): boolean {
 function describeShortage(run: Run, obstacle?: string): string {
   const { cooldown } = run.world.autoscaler.scaler
   const { offered, ready, starting, warming } = readService(run)
-  if (ready + warming >= run.params.maxInstances) return `${describeFleet(run)}, the maximum`
+  if (ready + warming === run.params.maxInstances) return `${describeFleet(run)}, the maximum`
   if (isInLongCooldown(run)) return `The cooldown of ${formatDuration(cooldown)} blocks scaling`
   const needed = Math.ceil(offered / capacityOf(1, run.params))
   const gap = `It needs ${formatCount(needed, 'instances')} and has ${ready + warming}`
   if (run.params.crashRate > 0 && run.since(decision.crashes) > 1) return `${gap}, and crashes continue`
-  if (starting > 0) return `${gap}, because scaling takes time`
+  if (starting > 0) return `${gap}, with more starting`
   return obstacle ? capitalize(obstacle) : gap
 }
 
@@ -136,7 +136,7 @@ const outcomes: Outcomes<typeof params, ScalingWorld, ScalingStatus> = {
           object: 'instances',
         }
       : tellFleet('Requests are still queued.', 'Earlier requests are **still queued**')({}, run),
-  failing: tellFleet('Requests are failing.', 'Some requests **are failing**'),
+  failing: tellFleet('Requests have just failed.', 'Some requests **have just failed**'),
   crash: tellFleet('A crash cut capacity.', 'A **crash** cut capacity'),
   crashing: tellFleet('Instances keep crashing.', 'Random **crashes continue**'),
   flapping: tellFleet('The autoscaler has been flapping.', 'The autoscaler has been **flapping**', 'autoscaler'),
@@ -204,12 +204,18 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
       ),
       onEvent([decision.crashes], { role: 'harm', object: 'instances', row: 'response' }, (_, run) => {
         const { ready, warming } = readService(run)
-        return {
-          title: 'A crash reduced capacity.',
-          text:
-            `A **crash** left ${ready + warming > 0 ? formatCount(ready + warming, 'instances') : 'no instance'} ` +
-            'to carry the whole load. Replacements start automatically, but that takes time.',
-        }
+        const isEmpty = ready + warming === 0
+        // With nothing serving, the crash may have hit an instance that was only starting, or none at all.
+        return (
+          run.world.marks.crashAt === run.now && {
+            title: isEmpty ? 'No instance serves after a crash.' : 'A crash reduced capacity.',
+            text:
+              (isEmpty
+                ? 'After a **crash**, no instance is serving. '
+                : `A **crash** left ${formatCount(ready + warming, 'instances')} to carry the whole load. `) +
+              'Replacements start automatically, but that takes time.',
+          }
+        )
       }),
       onCaption(flapping, { key: 'flapped', role: 'harm', row: 'response' }, () => ({
         title: 'The autoscaler flapped.',
@@ -251,7 +257,7 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
         [machine.added, machine.addedFreely],
         { after: 'up', role: 'response', object: 'instances', isDetail: true },
         (_, run) =>
-          readService(run).starting === 0 &&
+          readService(run).starting + readService(run).pending === 0 &&
           !hasCaughtUp(run) && {
             title: 'The new instances are ready.',
             text: 'The new instances are **ready**, and take their share of the requests.',

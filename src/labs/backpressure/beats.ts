@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, pluralize } from '../../base/units.ts'
+import { capitalize, formatCount, formatDuration, formatNumber, pluralize } from '../../base/units.ts'
 import {
   createBeatRules,
   describeTotal,
@@ -7,6 +7,7 @@ import {
   type Outcomes,
   type Wording,
 } from '../../contract/beats.ts'
+import { topLevelState } from '../../machine/machine.ts'
 import {
   accepting,
   buffer,
@@ -39,6 +40,7 @@ const reactions: Readonly<Record<string, string>> = {
 const layers = { os: 'operating system’s', tcp: 'TCP', application: 'application' } as const
 
 const depthOf = ({ world }: Run): number => world.queue.fifo.size
+const isPressuring = ({ world }: Run): boolean => topLevelState(world.queue.state) === 'pressuring'
 const reactionOf = ({ params: { pausesAt, reaction, system } }: Run): string | undefined =>
   system === 'inbound' || (reaction === 'pause' && pausesAt === 'red') ? undefined : reactions[reaction]
 
@@ -94,7 +96,7 @@ const outcomes: Outcomes<typeof params, PressureWorld, PressureStatus> = {
   stopped: tellBacklog,
   overload: tellBacklog,
   accepting(data, run) {
-    const { bottleneck, depth, heldBack, isBehind, isOverloaded, oldestWait } = data
+    const { bottleneck, heldBack, isBehind, isOverloaded, oldestWait } = data
     if (bottleneck === 'limit')
       return conclude(
         run,
@@ -114,7 +116,7 @@ const outcomes: Outcomes<typeof params, PressureWorld, PressureStatus> = {
           run,
           'The queue has room.',
           'The queue **has room** for new ' +
-            `items${depth > 0 ? `, and its oldest has waited ${formatDuration(Math.round(oldestWait))}` : ''}.`,
+            `items${oldestWait >= 1 ? `, and its oldest has waited ${formatDuration(Math.round(oldestWait))}` : ''}.`,
         )
   },
   slowNetwork: (_, run) =>
@@ -141,14 +143,15 @@ const outcomes: Outcomes<typeof params, PressureWorld, PressureStatus> = {
   notReading: (_, run) =>
     conclude(
       run,
-      'The application has stopped reading.',
-      'The queue applies **backpressure**, so the application has stopped reading.',
+      'The application stopped reading.',
+      'The queue applied **backpressure**, so the application stopped reading.',
     ),
+  // The status lasts through the gaps in which backpressure is off.
   pressuring: ({ isCycling }, run) =>
     conclude(
       run,
-      'The queue applies backpressure.',
-      isCycling || depthOf(run) === 0
+      `The queue ${isPressuring(run) ? 'applies' : 'has just applied'} backpressure.`,
+      isCycling || !isPressuring(run)
         ? 'Backpressure asks the producers to slow down whenever the queue fills.'
         : `The queue applies backpressure. ${countQueued(run)}`,
     ),
@@ -236,7 +239,7 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         text: 'The queue grew until it ran **out of memory**, which would crash a real process.',
       })),
       onCaption(unbounded, { role: 'harm', row: 'signal' }, () => ({
-        title: 'The queue keeps growing.',
+        title: 'Nothing limits the queue.',
         text: 'The queue is **unbounded**, so it rejects nothing. The longer it grows, the longer each item waits.',
       })),
       onEvent([machine.blocks], { role: 'response' }, () => ({
@@ -274,17 +277,21 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
           },
       ),
       // The queue takes its arrow for this only if the signal arrives before it is full.
-      onState(
-        { key: 'slowed', role: 'response', object: 'producers' },
-        (run) =>
+      onState({ key: 'slowed', role: 'response', object: 'producers' }, (run) => {
+        const { producers } = run.world
+        const slowed = producers.filter(({ signal }) => signal !== 'green').length
+        // A rogue producer ignores the signal, and another may have missed it.
+        const who = slowed < producers.length ? 'some producers' : 'the producers'
+        return (
           reactionOf(run) !== undefined &&
-          run.world.producers.some(({ signal }) => signal !== 'green') && {
-            title: 'The producers slowed down.',
+          slowed > 0 && {
+            title: `${capitalize(who)} slowed down.`,
             text:
-              `The backpressure signal reached the producers, so ${reactionOf(run)}. ` +
+              `The backpressure signal reached ${who}, so ${reactionOf(run)}. ` +
               (run.params.keepsBacklog ? 'New items wait in their backlog.' : 'That keeps new work out of the queue.'),
-          },
-      ),
+          }
+        )
+      }),
       onEvent([machine.relaxes], { after: 'signalled', role: 'recovery', row: 'signal' }, ({ depth }) => ({
         title: 'Backpressure ended.',
         text:

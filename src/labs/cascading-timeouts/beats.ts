@@ -10,7 +10,7 @@ import {
 import { type ChainStatus, erring, isMostlyWasted, tooSlow } from './captions/index.ts'
 import { serviceCapacity } from './charts.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import type { ChainWorld } from './model/world.ts'
+import type { ChainWorld, Fault } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, ChainWorld>
@@ -23,18 +23,36 @@ const queueOf = ({ world }: Run): number => world.requests.services.waiting.at(-
 /** The service whose calls the diagram follows. */
 const nameOf = (run: Run): string => run.params.watched.toUpperCase()
 
-const tellExcess = ({ params: values }: Pick<Run, 'params'>): string =>
+const tellExcess = ({ params: values }: Run): string =>
   values.arrivalRate <= serviceCapacity({ ...values, slowShare: 0 }) && values.slowShare > 0
     ? 'Slow calls leave C too few workers'
     : 'More requests arrive than C can serve'
 
-/** Gives the reason for a failed request, in the order in which the lab's status decides it. */
+const faults: Readonly<Record<Exclude<Fault, 'stopped'>, string>> = {
+  slow: 'C was slow, so each call held its worker for longer',
+  slowShare: 'Slow calls held C’s workers far longer than usual',
+  errorShare: 'Calls in the chain returned errors',
+  connectionErrors: 'C refused connections',
+  loss: 'The network lost calls',
+}
+
+/**
+ * Gives the reason for a failed request, from the faults that affected calls while its user can have been waiting. An
+ * outage outranks the rest. Of several other candidates it names none, because the model does not record which decided.
+ */
 function describeFailure(run: Run): string {
-  const { arrivalRate, service } = run.params
+  const { now, params: values, world } = run
+  const hasStruck = (fault: Fault): boolean => now - world.stats.struckAt[fault] <= values.patience
+  if (values.service === 'stopped') return 'C is stopped, and every service in the chain depends on the next'
   if (run.shows(erring)) return 'C returns errors, and every service in the chain depends on the next'
+  if (hasStruck('stopped')) return 'Calls had piled up while C was stopped'
   if (run.shows(tooSlow)) return 'The work at C takes longer than the timeout allows'
-  if (service === 'stopped') return 'C is stopped, and every service in the chain depends on the next'
-  return arrivalRate > serviceCapacity(run.params) ? tellExcess(run) : 'Every service in the chain depends on the next'
+  const isOverloaded = values.arrivalRate > serviceCapacity({ ...values, service: 'running', slowShare: 0 })
+  const [reason, other] = [
+    ...(Object.keys(faults) as (keyof typeof faults)[]).filter(hasStruck).map((fault) => faults[fault]),
+    ...(isOverloaded ? ['More requests arrive than C can serve'] : []),
+  ]
+  return reason && !other ? reason : 'Every service in the chain depends on the next'
 }
 
 /** Tells why a service dropped an abandoned call. The arrow also fires if the call fails the check before its start. */
@@ -97,7 +115,7 @@ const outcomes: Outcomes<typeof params, ChainWorld, ChainStatus> = {
   rejectsLate: (_, run) => ({
     title: 'Late calls were rejected.',
     text:
-      `${run.params.arrivalRate > serviceCapacity(run.params) ? 'C is overloaded, so the' : 'The'} **deadline check** ` +
+      `${run.params.arrivalRate > serviceCapacity(run.params) ? 'C is overloaded. The' : 'The'} **deadline check** ` +
       `${run.world.stats.deadlineRejectedAt < run.start ? 'rejected calls earlier' : 'rejects late calls'}. ` +
       `${formatCount(countSince(run, 'succeeded'), 'requests')} succeeded, ` +
       `${formatNumber(countSince(run, 'failed'))} failed and ${tellRejected(countSince(run, 'rejected'))} ${run.period}.`,
@@ -124,7 +142,7 @@ const outcomes: Outcomes<typeof params, ChainWorld, ChainStatus> = {
     if (line > 0)
       return withLosses(run, 'Calls wait at C.', `C is running, with **${formatCount(line, 'calls')} queued**.`)
     const despite = run.params.slowShare > 0 ? 'Some calls are still slow, but ' : ''
-    return withLosses(run, 'C keeps up.', `${despite}C **keeps up**, and no call is queued.`)
+    return withLosses(run, 'C keeps up.', `${despite}C **keeps up**, and its queue is empty.`)
   },
 }
 
@@ -165,11 +183,12 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
       onState(
         { role: 'response', object: 'rejected' },
         ({ before, world }) =>
+          !world.code &&
           world.stats.deadlineRejectedAt > (before.stats.deadlineRejectedAt || 0) && {
             title: 'A hopeless call was rejected.',
             text:
               'A call had too little time left before its **deadline**, so it was rejected unstarted. ' +
-              'That keeps workers for calls that can still succeed.',
+              'That keeps a worker free for other calls.',
           },
       ),
       onEvent(

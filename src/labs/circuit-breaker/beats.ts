@@ -8,7 +8,7 @@ import {
   type Wording,
 } from '../../contract/beats.ts'
 import { CLIENT_ERROR, CONNECTION_ERROR, SERVER_ERROR, TIMEOUT } from '../../kits/faults.ts'
-import { describeSmallWindow } from './captions/closed.ts'
+import { describeSmallWindow, HELD_CLOSED } from './captions/closed.ts'
 import { type BreakerStatus, overloadCycle } from './captions/index.ts'
 import { probeHangs } from './captions/tripped.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -90,14 +90,18 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerStatus> = {
     text: 'The backend is down. The breaker is still **closed**, because it learns of a failure only when a call times out.',
   }),
   tolerating(progress) {
-    const { isSlow, lacking } = progress
+    const { bad, heldBy, isSlow, lacking, tripCount } = progress
+    const title = isSlow ? 'Some calls were slow.' : 'Some calls failed.'
+    if (heldBy) return { title, text: `${title} However, ${HELD_CLOSED[heldBy]}. It is still **closed**.` }
     const smallWindow = describeSmallWindow(progress)
     if (smallWindow) return { title: 'The breaker’s window holds too few calls.', text: smallWindow }
+    if (bad === 0) return { title, text: `${title} None is in the breaker’s current count, so it is still **closed**.` }
+    const count = bad < tripCount ? 'too few to open' : 'checks its threshold only on a later result'
     return {
-      title: isSlow ? 'Some calls were slow.' : 'Some calls failed.',
+      title,
       text:
         `The breaker has counted ${isSlow ? 'slow' : 'failed'} calls, but ` +
-        `${lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : 'too few to open'}. ` +
+        `${lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : count}. ` +
         'It is still **closed**.',
     }
   },
@@ -106,6 +110,7 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerStatus> = {
     text: `The breaker is closed, but calls are **rejected** because too many wait for ${lock ? 'its lock' : 'a thread'}.`,
   }),
   tripped({ isProbing }, run) {
+    const { breaker, config } = run.world
     const isDown = run.params.backend === 'down'
     // A chapter tells only its first opening, so its last event can be the closing.
     const hasReopened = run.since(machine.closes) > 0
@@ -114,12 +119,15 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerStatus> = {
         title: 'The breaker is testing the backend.',
         text: 'The breaker **opened again**, and is now half-open: only test calls, called probes, reach the backend.',
       }
+    // Backoff, jitter or a later change of the setting make the running timeout differ from the setting.
+    const wait = config.waitFrom === 'lastFailure' ? config.openWait : breaker.wait
     return isProbing
       ? {
           title: 'The breaker is testing the backend.',
           text:
             'The breaker is **half-open**: only test calls, called probes, reach the backend' +
-            `${isDown ? ', which is still down' : ''}. Other callers are rejected until the probes succeed.`,
+            `${isDown ? ', which is still down' : ''}.` +
+            (config.probes > 0 ? ' Callers that find no free permit are rejected.' : ''),
         }
       : {
           title: 'Callers are rejected.',
@@ -127,7 +135,7 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerStatus> = {
             `The breaker ${hasReopened ? '**opened again**' : 'is **open**'}` +
             `${isDown ? ', and the backend is still down' : ''}. ` +
             `Callers get ${rejection(run)} at once, until probes succeed.` +
-            (isFaulty(run) ? '' : ` Its recovery timeout is ${formatDuration(run.params.openWait)}.`),
+            (isFaulty(run) ? '' : ` The running recovery timeout is ${formatDuration(Math.round(wait))}.`),
         }
   },
   probeHangs: ({ probeTimeout }) => ({
@@ -210,9 +218,9 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
         (_, run) =>
           run.since(machine.closes) > 0 &&
           run.shows(overloadCycle) && {
-            title: 'The overload came back.',
+            title: 'The full load was too much.',
             text:
-              'Once the breaker closed, the full load overwhelmed the backend again, so it **opened again**. ' +
+              'Once the breaker closed, the full load overwhelmed the backend, so the breaker **opened again**. ' +
               'A breaker cannot add capacity.',
           },
       ),

@@ -10,20 +10,14 @@ import {
 import { notRenewing, twoLeaders } from './captions/election.ts'
 import type { LockStatus } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import type { Obstacle } from './model/obstacles.ts'
-import { type LockWorld, recordsRequestedTtl } from './model/world.ts'
+import type { Setback } from './model/obstacles.ts'
+import { actorOf, type LockWorld, recordsRequestedTtl } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, LockWorld>
 
 const { client: clients, election, life, storage } = partRegistry.parts
 const { onCaption, onEvent, onState } = createBeatRules<typeof params, LockWorld>()
-
-const setbacks: Partial<Record<Obstacle, string>> = {
-  crash: 'had crashed and could not renew its lock',
-  pause: 'was paused and could not renew its lock',
-  partition: 'was cut off and could not renew its lock',
-}
 
 const isPaused = ({ now, world }: Run, client: number): boolean => now < (world.actors[client - 1]?.pausedUntil ?? 0)
 const holderOf = ({ world }: Run): number => world.groundTruth.holder[0]!
@@ -49,27 +43,31 @@ const hasOutlastedPause = (run: Run): boolean =>
   run.world.actors.every(({ pausedUntil }) => pausedUntil <= run.now) &&
   hasKeptLocks(run)
 
+/** Says why a lock that has just expired was not renewed. A pause that is already over may have been harmless. */
+function describeSetback(run: Run, client: number, { obstacles, ttl }: Setback): string {
+  if (obstacles.includes('crash')) return 'had crashed and could not renew its lock'
+  if (isPaused(run, client)) return 'was paused and could not renew its lock'
+  if (obstacles.includes('partition')) return 'was cut off and could not renew its lock'
+  return ttl > 0 && run.params.heartbeat >= ttl
+    ? 'had a TTL that ended before its next heartbeat'
+    : 'did not renew its lock in time'
+}
+
 /** An expiry after a crash is the lock's remedy, and any other is a hazard, so each is a beat of its own. */
 const onExpiry = (isCrash: boolean) =>
   onEvent([life.expires], { key: 'expired', role: 'response', row: 'signal' }, ({ client }, run) => {
     const loss = run.world.actors[client - 1]?.obstacles.lockLoss
-    const [obstacle] = loss?.obstacles ?? []
-    const isTtlTooShort = loss && loss.ttl > 0 && run.params.heartbeat >= loss.ttl
-    const cause =
-      (obstacle && setbacks[obstacle]) ??
-      (isTtlTooShort ? 'had a TTL that ended before its next heartbeat' : 'did not renew its lock in time')
-    const hadEarlierTtl = loss && loss.ttl > 0 && recordsRequestedTtl(run.world) && loss.ttl !== run.params.ttl
+    if (!loss || loss.obstacles.includes('crash') !== isCrash) return false
+    const hadEarlierTtl = loss.ttl > 0 && recordsRequestedTtl(run.world) && loss.ttl !== run.params.ttl
     const effect = hadEarlierTtl
       ? `Its TTL was still ${formatDuration(loss.ttl)}, not ${formatDuration(run.params.ttl)}.`
       : !isCrash && isPaused(run, client)
         ? 'It does not know that.'
         : 'That frees it for other clients.'
-    return (
-      (obstacle === 'crash') === isCrash && {
-        title: `Client ${client}’s lock expired.`,
-        text: `Client ${client} ${cause}, so the lock **expired**. ${effect}`,
-      }
-    )
+    return {
+      title: `Client ${client}’s lock expired.`,
+      text: `Client ${client} ${describeSetback(run, client, loss)}, so the lock **expired**. ${effect}`,
+    }
   })
 
 function describeSafety(run: Run): string {
@@ -144,7 +142,7 @@ const outcomes: Outcomes<typeof params, LockWorld, LockStatus> = {
     tell(
       run,
       'Clients wait too long.',
-      `Clients have **given up** waiting for the lock ${gaveUp === 1 ? 'once' : `${gaveUp} times`}.`,
+      `Clients have **given up** waiting for the lock ${gaveUp === 1 ? 'once' : `${gaveUp} times`} in this run.`,
       'clients',
     ),
   expiring: (_, run) =>
@@ -197,18 +195,26 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         text:
           (client === holder
             ? `Client ${client}’s write from an earlier grant arrived after it got the lock again. `
-            : `Client ${client} wrote after the lock had passed to client ${holder}. `) +
+            : `Client ${client}’s write arrived after the lock had passed to client ${holder}. `) +
           'The storage **accepted** this stale write, which can overwrite newer data.',
       })),
       onEvent(
         [storage.rejects],
         { key: 'fenced', role: 'response', object: 'storage', row: 'result' },
-        ({ client, highest, token }) => ({
-          title: 'The storage rejected a stale write.',
-          text:
-            `Client ${client} wrote after losing the lock. Its fencing token was ${token}, ` +
-            `but the storage had seen ${highest}, so it **rejected** the write.`,
-        }),
+        ({ client, highest, token }, { world: { groundTruth } }) =>
+          groundTruth.holder.some((holder, lock) => holder === client && groundTruth.token[lock] === token)
+            ? {
+                title: 'The storage rejected the holder’s write.',
+                text:
+                  `Client ${client} holds the lock, but with fencing token ${token}. ` +
+                  `The storage had already seen ${highest}, so it **rejected** the write.`,
+              }
+            : {
+                title: 'The storage rejected a stale write.',
+                text:
+                  `Client ${client}’s write arrived after it lost the lock. Its fencing token, ${token}, ` +
+                  `was below the storage’s ${highest}, so it was **rejected**.`,
+              },
       ),
       onExpiry(false),
       onExpiry(true),
@@ -251,15 +257,16 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         title: 'The leader cannot renew.',
         text: `Client ${leader} **cannot renew** its lease, the right to lead. It keeps working until its deadline.`,
       })),
-      onEvent([clients.givesUp], { role: 'harm', row: 'response' }, ({ client, waited }, run) => ({
-        title: 'A client gave up.',
-        text:
-          `Client ${client} waited ${formatRoundedDuration(waited)} without getting the lock, and **gave up**. ` +
-          (holderOf(run) > 0 && holderOf(run) !== client
-            ? `Client ${holderOf(run)} held it at that moment.`
-            : 'Its work was not done.'),
-        object: `client-${client}`,
-      })),
+      onEvent([clients.givesUp], { role: 'harm', row: 'response' }, ({ client, waited }, { world }) => {
+        const holder = world.groundTruth.holder[actorOf(world, client).lock.resource]
+        return {
+          title: 'A client gave up.',
+          text:
+            `Client ${client} waited ${formatRoundedDuration(waited)} without getting the lock, and **gave up**. ` +
+            (holder && holder !== client ? `Client ${holder} held it at that moment.` : 'Its work was not done.'),
+          object: `client-${client}`,
+        }
+      }),
       onState(
         { role: 'harm', row: 'signal', isDetail: true },
         (run) =>
@@ -291,7 +298,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
             title: `Client ${client} got the lock.`,
             text:
               `Client ${client} **got the lock**.` +
-              (run.params.fencing === 'none'
+              (run.params.fencing === 'none' || token === 0
                 ? ''
                 : ` Each grant has a higher number, called a fencing token. This one is ${token}.`),
             object: `client-${client}`,

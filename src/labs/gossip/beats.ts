@@ -11,7 +11,7 @@ import { memberStates } from '../../engines/gossip/member.ts'
 import { canConnect } from '../../kits/network.ts'
 import type { GossipStatus } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { countIncompleteRumors } from './model/concurrent-rumors.ts'
+import { countIncompleteRumors, isOnItsWay } from './model/concurrent-rumors.ts'
 import { MAX_CIRCLE_NODES } from './model/geometry.ts'
 import { OPENING_NODES, simulateReference } from './model/reference-run.ts'
 import { type GossipWorld, NEVER } from './model/world.ts'
@@ -124,11 +124,14 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipStatus> = {
       text: reach + rest,
     }
   },
-  missed: ({ missedNodes, obstacle, phase }) => ({
+  missed: ({ missedNodes, obstacle, phase }, run) => ({
     title: 'A rumor missed some nodes.',
     text:
       `The ${phase === 'spreading' ? 'previous' : 'newest'} rumor **missed ` +
-      `${formatCount(missedNodes, 'nodes')}**, and no node spreads it any more.` +
+      `${formatCount(missedNodes, 'nodes')}**, and ` +
+      (phase === 'stopped' && isOnItsWay(run.world, run.params)
+        ? 'only anti-entropy still spreads it.'
+        : 'no node spreads it any more.') +
       (obstacle === 'partition' || obstacle === 'loss' ? obstacles[obstacle] : ''),
   }),
   membership({ isCrashUnknown, seenAlive, seenSuspect, up, watcher }, run) {
@@ -137,7 +140,9 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipStatus> = {
     if (isCrashUnknown)
       return {
         title: 'The crash is not known everywhere.',
-        text: `**${stats.undetected.length > 0 ? 'No' : 'Not every'} node** has declared the stopped node dead yet.${cause}`,
+        text:
+          `**${stats.undetected.length > 0 ? 'No' : 'Not every'} node** has detected yet ` +
+          `that n${stats.undetected[0] ?? stats.unknown[0]} has stopped.${cause}`,
       }
     const view = `Node n${watcher} counts **${formatCount(seenAlive, 'nodes')} as alive**`
     return seenAlive === up && seenSuspect === 0
@@ -232,10 +237,11 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
           countMissing(run) > 0 &&
           hasStopped(run) &&
           run.since(rumor.tires) > 0 && {
-            title: 'A rumor died out early.',
+            title: run.world.replicas.partitioned ? 'A rumor ended during the partition.' : 'A rumor died out early.',
             text:
               'Nodes repeat a rumor only for a while. ' +
-              `All have stopped, so this one **missed ${formatCount(countMissing(run), 'nodes')}**.`,
+              `All ${run.world.replicas.partitioned ? 'stopped while the network was split, and' : 'have stopped, so'} ` +
+              `this one **missed ${formatCount(countMissing(run), 'nodes')}**.`,
           },
       ),
       onEvent(

@@ -53,7 +53,7 @@ export const acts = {
     flag: 'cache down',
     done: 'took the cache down',
     happened: 'the cache went down',
-    meaning: 'The pods, the running copies of each service, can use the database instead.',
+    meaning: 'The pods, the running copies of each service, fall back to the database, if it is up.',
     object: 'dependencies',
     sets: { cache: 'down' },
   },

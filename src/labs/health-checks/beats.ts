@@ -114,15 +114,18 @@ function conclude(run: Run, title: string): Wording {
 
 const outcomes: Outcomes<typeof params, HealthWorld, HealthStatus> = {
   status: ({ available, pods }, run) =>
-    conclude(run, available < pods ? 'Not every pod gets traffic.' : 'Every pod gets traffic.'),
+    conclude(
+      run,
+      `${available < pods ? 'Not every' : 'Every'} pod ${run.params.arrivalRate > 0 ? 'gets' : 'could get'} traffic.`,
+    ),
   failures: (_, run) => conclude(run, 'Requests failed moments ago.'),
   dependencyFault: (_, run) => conclude(run, 'A dependency is faulty.'),
-  checksFail: ({ service }, run) => conclude(run, `The latest check of ${service} failed.`),
+  checksFail: ({ service }, run) => conclude(run, `A check of ${service} counts as failing.`),
   faulty: ({ faultyPod }, run) => conclude(run, `Pod ${hostName(faultyPod)} is still faulty.`),
   hanging: (_, run) => conclude(run, 'Pods keep hanging, which restarts cannot prevent.'),
   overloaded: (_, run) => conclude(run, 'Pods have just been overloaded.'),
   slowProbes: (_, run) => conclude(run, 'Probes time out on a slow query.'),
-  churn: (_, run) => conclude(run, 'Overloaded pods have failed requests and probes.'),
+  churn: (_, run) => conclude(run, 'Pods have just been overloaded.'),
   restartStorm: (_, run) => conclude(run, 'At least half of the pods are down or stopping.'),
   empty: (_, run) => conclude(run, 'A service has no pod left.'),
   panic: (_, run) => conclude(run, 'In panic mode, even unhealthy pods get traffic.'),

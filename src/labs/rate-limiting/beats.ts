@@ -223,8 +223,8 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
       onCaption(overloaded, { role: 'harm', object: 'backend', row: 'response' }, ({ limiter }) => ({
         title: 'The backend was overloaded.',
         text:
-          'The backend got **more calls than it can handle**, ' +
-          `because ${limiter ? 'the limiter allowed too many' : 'nothing limits them'}.`,
+          'The backend got **more calls than it can handle**. ' +
+          (limiter ? 'A limiter enforces only its own limit, whatever the backend can take.' : 'Nothing limits them.'),
       })),
       onCaption(
         violation,

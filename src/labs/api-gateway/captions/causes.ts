@@ -138,13 +138,10 @@ export const limit = defineCaption(
   },
 )
 
-const gatewayOverload = defineCaption(
-  'gatewayOverload',
-  'fine',
-  ({ isCrowded, maxRequests }: Numbers<'maxRequests'> & { readonly isCrowded: boolean }) =>
-    isCrowded
-      ? `The gateway reached its limit of ${formatNumber(maxRequests)} concurrent requests.`
-      : 'The gateway was overloaded at the token check.',
+const gatewayOverload = defineCaption('gatewayOverload', 'fine', ({ isCrowded }: { readonly isCrowded: boolean }) =>
+  isCrowded
+    ? 'The gateway reached its limit of concurrent requests.'
+    : 'The gateway was overloaded at the token check.',
 )
 
 export const newTokens = defineCaption('newTokens', 'fine', ({ isEarly }: { readonly isEarly: boolean }) =>
@@ -211,7 +208,7 @@ export function describeFlood({ latest, world }: GatewayRunState): Caption | und
 
 /** Explains why legitimate requests failed at a stage. Its event is the latest failure there. */
 export function describeStage(run: GatewayRunState, stage: GatewayStage): Caption {
-  const { latest, params: values, world } = run
+  const { latest, world } = run
   if (stage === 'backend' || stage === 'balancer') {
     const event = stage === 'balancer' ? latest(tries.nobody) : latest(tries.givesUp, tries.noBudget, tries.nobody)
     return { ...(describeBackends(run, stage) ?? failedAttempts({ stage })), event }
@@ -224,6 +221,6 @@ export function describeStage(run: GatewayRunState, stage: GatewayStage): Captio
   if (tokenFailure === 'codeRejected') return limit(limited, latest(gates.invalid))
   const isCrowded = tokenFailure === 'crowded'
   return isCrowded || tokenFailure === 'busy'
-    ? gatewayOverload({ isCrowded, maxRequests: values.maxRequests }, latest(gates.overloaded))
+    ? gatewayOverload({ isCrowded }, latest(gates.overloaded))
     : newTokens({ isEarly: tokenFailure === 'early' }, latest(gates.invalid))
 }

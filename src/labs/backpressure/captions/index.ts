@@ -320,9 +320,9 @@ function describePressure(
   isCycling: boolean,
 ): PressureStatus {
   const event = latest(machine.presses)
-  if (values.system === 'inbound')
+  if (values.system === 'inbound' && values.obeys)
     return notReading({ mark: event?.values.mark ?? 0, startedAt: world.episode.startedAt }, event)
-  if (values.reaction === 'ignore') return ignored(queue, event)
+  if (values.system === 'inbound' || values.reaction === 'ignore') return ignored(queue, event)
   if (values.reaction === 'credit') return onCredit(queue, event)
   const sendRate = sum(world.producers.map((_, index) => rateAt(world, values, index)))
   if (values.system === 'outbound' && world.chain.buffers.application.backpressured)

@@ -255,7 +255,9 @@ function describeService(run: ChainRunState): { readonly service: ChainStatus; r
   const isWatched = world.stats.rejection.service === selectedServiceIndex(params)
   const rejection = (isWatched ? latest(call.refuses) : undefined) ?? findHarm(run)
   if (world.code) return { service: rejectedByCode({ busy, isFailing }, rejection) }
-  return rows.length + busy === 0
+  // C is also idle after it has rejected an expired backlog, although a new call would have enough time.
+  const timeLeft = shortestTimeout(params) - params.depth * (params.hopTime + params.ownWork + params.reserve)
+  return rows.length + busy === 0 && world.stats.rejection.estimate > timeLeft
     ? { service: rejectsAll({}, rejection) }
     : { service: rejectsLate({ isFailing }, rejection), showsHarm: !isFailing }
 }

@@ -187,7 +187,8 @@ export const explanations = [
       blames: [{ setting: 'interest', harmless: 'kept' }],
       text: `Under the stop rule, a node stops ${describeStopRule(values)}, so the rumor died out early.`,
     } as const
-    const isStopRule = end === stop && values.forwards && !lostBy.partition
+    // Nodes send nothing to peers that they count as dead, so a partition can stop a rumor without blocking a message.
+    const isStopRule = end === stop && values.forwards && !lostBy.partition && !world.replicas.partitioned
     return {
       causes: [...explainLostMessages(number, lostBy), isStopRule ? stopRule : undefined],
       rule: `Rumor ${number} had not reached ${nodes(missedNodes)} when ${end}.`,

@@ -52,8 +52,7 @@ export const overloaded = defineCaption(
   'overloaded',
   'failed',
   ({ limiter }: { readonly limiter: LaneKey | undefined; readonly peak: number }) =>
-    'The backend is **overloaded**, because ' +
-    `${limiter ? `${nameInSentence(limiter)} allows too many` : 'there is no limit'}.`,
+    `The backend is **overloaded**, because ${limiter ? 'too many calls got through' : 'there is no limit'}.`,
 )
 
 type Excess = Numbers<'resetAt' | 'gateways'>

@@ -66,7 +66,7 @@ function blameLoad(run: LimiterRunState, limiter = run.params.focus): Reasoning<
   const sustained = sustainedRate({ ...run.params, focus: limiter })
   const harmless = Math.min(background, sustained / 2 || 0)
   // A burst can empty a small bucket although the rate over the window is one that the limiter sustains.
-  const exceedsRate = !isComplete || slots.length > (sustained * window) / 1000
+  const exceedsRate = slots.length > (sustained * window) / 1000
   const limit =
     isOnlyKey(run.params) && exceedsRate && Number.isFinite(sustained) && sustained >= MIN_RATE
       ? `, and the limiter sustains ${formatQuantity(sustained, '/s')}`
