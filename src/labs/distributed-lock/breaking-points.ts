@@ -30,12 +30,40 @@ function meetsLastRenewal(values: LockParams, length: Millis): boolean {
   return length >= shortestHarmfulFault(values) && length < left + renewalOf(values) / 10
 }
 
+/** The wait before gRPC's first attempt to reconnect, which is 1 s with up to 20% jitter. */
+const GRPC_FIRST_BACKOFF: Millis = 1200
+
+/**
+ * The longest outage that a leader outlasts in every release of client-go. The model follows the current one, which
+ * reads the Lease at once after a failed update. Older ones first wait a retry period (`PollImmediateUntil`). If that
+ * leaves no time for a second attempt, the first must succeed, although TCP's backoff can double the outage.
+ */
+function safeElectionOutage(values: LockParams): Millis {
+  const left = values.renewDeadline - values.retryPeriod
+  const timeout = requestTimeout(values)
+  return Math.min(left, timeout < left ? timeout : timeout / 2) - 1
+}
+
+/**
+ * The longest outage that a holder outlasts at any timing. TCP retransmits and gRPC reconnects with exponential
+ * backoff, so a renewal can arrive as long after an outage as the outage lasted.
+ */
+function safeOutage(values: LockParams): Millis {
+  if (isElection(values)) return Math.min(shortestHarmfulFault(values), safeElectionOutage(values))
+  return (shortestHarmfulFault(values) - (values.service === 'lease' ? GRPC_FIRST_BACKOFF : 0)) / 2
+}
+
+/** A pause during a renewal can time out its request, and the next attempt must still precede the renew deadline. */
+const safeElectionPause = (values: LockParams): Millis =>
+  Math.max(requestTimeout(values), values.renewDeadline - values.retryPeriod) - 1
+
 /** Returns what a holder needs in order to outlast an outage, and no setting shows. */
 const describeOutage = (values: LockParams): string =>
   isElection(values)
-    ? `It assumes that a request to the API server times out after ${formatDuration(requestTimeout(values))}. ` +
-      'Without a timeout, one request that hangs can lose the lease.'
-    : 'It assumes that the service keeps its data. A restart or a failover of Redis can lose the lock at once.'
+    ? 'It assumes client-go, and that a request fails or completes once the API server is back. ' +
+      'One that keeps hanging can lose the lease.'
+    : 'It assumes that the client queues a renewal until Redis is back, and that Redis keeps its data. ' +
+      'A restart or a failover can lose the lock at once.'
 
 /**
  * Returns the settings and actions that make a client work while holding the lock, and a time (`at`) for the fault. The
@@ -107,7 +135,8 @@ export const breakingPoints: LabBreakingPoints<LockParams> = {
       isTie: (values, time) =>
         meetsLastRenewal(values, time) ||
         (isElection(values) && time >= values.renewDeadline && time < values.leaseDuration),
-      maxHeld: (values) => Math.min(shortestHarmfulFault(values), isElection(values) ? values.renewDeadline : Infinity),
+      maxHeld: (values) =>
+        Math.min(shortestHarmfulFault(values), isElection(values) ? safeElectionPause(values) : Infinity),
       testRun(values, time, phase) {
         const { acts, at, set } = beginWork(values, phase)
         return {
@@ -131,7 +160,7 @@ export const breakingPoints: LabBreakingPoints<LockParams> = {
       circumstances: ['latency'],
       whyNot: (values) => (renewalOf(values) > 0 ? undefined : 'Without heartbeats, a holder has nothing to renew.'),
       isTie: meetsLastRenewal,
-      maxHeld: shortestHarmfulFault,
+      maxHeld: safeOutage,
       caveats: (values, held) => [held !== undefined && values.service !== 'lease' && describeOutage(values)],
       range: (values) => [leaseOf(values) / 50, leaseOf(values) * 10],
       testRun(values, length, phase) {

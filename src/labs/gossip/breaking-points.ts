@@ -49,10 +49,11 @@ const convictionTimeOf = (values: GossipParams): Millis => values.phiThreshold *
 
 /**
  * The longest partition in which Cassandra convicts no node. Gossip relays heartbeats, so the newest one can be several
- * rounds old when the partition begins. Infinity for other detectors.
+ * rounds old when the partition begins. It runs over TCP, whose exponential backoff can double the silence. Infinity for
+ * other detectors.
  */
 const safePartitionOf = (values: GossipParams): Millis =>
-  isCassandra(values) ? convictionTimeOf(values) - 5 * values.heartbeatInterval : Infinity
+  isCassandra(values) ? (convictionTimeOf(values) - 5 * values.heartbeatInterval) / 2 : Infinity
 
 const INDEPENDENT_DELAYS =
   'It assumes independent, exponentially distributed delays, so some messages are still handled quickly. ' +
