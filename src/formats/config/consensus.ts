@@ -65,14 +65,22 @@ const etcd = (config: Config): readonly ImportedCluster[] =>
 /** Matches the flag with its value on a command line, or in a YAML or JSON list of arguments. */
 const BOOTSTRAP_FLAG = /(?<![\w-])--?bootstrap-expect(?:=|["',\s\\]{1,80}(?:- +)?)["']?([^\s"',\]]+)/
 
+/** Matches the multiplier in a configuration that is quoted in `-hcl`, `CONSUL_LOCAL_CONFIG` or Helm's `extraConfig`. */
+const QUOTED_MULTIPLIER = /\braft_multiplier\\?"?[ \t]*[:=][ \t]*\\?"?([^\s,"'}\\]+)/
+
+const removeComments = (text: string): string => text.replace(/(?<!\S)(?:#|\/\/).*/g, '')
+
+/** Nomad's `server` block has `bootstrap_expect` too, but much shorter timeouts. Consul has no key `enabled`. */
+const isNomadServer = (fields: Fields): boolean => 'bootstrap_expect' in fields && 'enabled' in fields
+
 /** Finds the options of Consul's servers. The flag `-bootstrap-expect` takes precedence over a file's value. */
 function findConsulAgents({ documents, text }: Config): readonly Fields[] {
   const files = /\b(raft_multiplier|bootstrap_expect)\b/.test(text)
-    ? findObjectsWith(documents, 'performance', 'bootstrapExpect')
+    ? findObjectsWith(documents, 'performance', 'bootstrapExpect').filter((fields) => !isNomadServer(fields))
     : []
   // Nomad has the same flag.
   const isConsul = /consul/i.test(text) && !/\bnomad agent\b/.test(text)
-  const [, bootstrapExpect] = (isConsul && BOOTSTRAP_FLAG.exec(text.replace(/(?<!\S)#.*/g, ''))) || []
+  const [, bootstrapExpect] = (isConsul && BOOTSTRAP_FLAG.exec(removeComments(text))) || []
   if (bootstrapExpect === undefined) return files
   return (files.length > 0 ? files : [{}]).map((fields) => ({
     ...Object.fromEntries(Object.entries(fields).filter(([key]) => camelCase(key) !== 'bootstrapExpect')),
@@ -81,11 +89,14 @@ function findConsulAgents({ documents, text }: Config): readonly Fields[] {
 }
 
 /** Consul multiplies an election timeout of 1 s by `raft_multiplier`, for which 0 means the default of 5. */
-const consul = (config: Config): readonly ImportedCluster[] =>
-  findConsulAgents(config).map((fields) => {
+function consul(config: Config): readonly ImportedCluster[] {
+  const agents = findConsulAgents(config)
+  const isParsed = agents.some((fields) => 'performance' in fields)
+  const [, raftMultiplier = 0] = (!isParsed && QUOTED_MULTIPLIER.exec(removeComments(config.text))) || []
+  return agents.map((fields) => {
     const agent = new FieldReader(fields, 'the Consul agent').ignoreIfEqual('server', true)
     const performance = new FieldReader(itemsOf(agent.take('performance'))[0], 'performance')
-    const multiplier = performance.withDefaults({ raftMultiplier: 0 }).integer('raftMultiplier', 0)
+    const multiplier = performance.withDefaults({ raftMultiplier }).integer('raftMultiplier', 0)
     const electionTimeout = multiplier === undefined ? undefined : 1000 * (multiplier || 5)
     return {
       name: 'Consul',
@@ -101,6 +112,7 @@ const consul = (config: Config): readonly ImportedCluster[] =>
       ],
     }
   })
+}
 
 /** A directive of sentinel.conf or redis.conf, as opposed to a line of surrounding YAML. */
 const DIRECTIVE = /^[a-z][a-z-]*$/i
@@ -120,9 +132,13 @@ function toDirectives(words: readonly string[]): readonly (readonly string[])[] 
   return pairs.flatMap((option, i) => (i % 2 === 0 ? [['sentinel', option, master, pairs[i + 1] ?? '']] : []))
 }
 
+/** Captures a directive that a script appends to a file: `echo "sentinel …" >> sentinel.conf`. */
+const ECHOED = /^[ \t-]*(?:RUN +|&& +)?echo +(["']?)(sentinel [^"'>|\n]+)\1 *[>|].*/gim
+
 /** Splits Redis configuration into each master's `sentinel` directives and the directives that apply to all masters. */
 function parseSentinel(text: string) {
   const lines = text
+    .replace(ECHOED, '$2')
     .split('\n')
     .map((line) =>
       line
@@ -154,7 +170,15 @@ function sentinel({ text }: Config): readonly ImportedCluster[] {
   const { masters, shared } = parseSentinel(text)
   const server = new FieldReader(shared, 'the server settings').withDefaults({ minReplicasToWrite: 0 })
   const minReplicas = server.integer('minReplicasToWrite', 0)
-  const serverNotices = server.finish()
+  const isParsed = [...masters.values()].flat().some(([key]) => key === 'downAfterMilliseconds')
+  const serverNotices = [
+    ...blockIf(
+      !isParsed && /down-after-milliseconds/i.test(removeComments(text)),
+      TIMEOUT,
+      'down-after-milliseconds is not in a line “sentinel down-after-milliseconds MASTER TIME” for a monitored master.',
+    ),
+    ...server.finish(),
+  ]
   return [...masters].map(([name, directives]) => {
     const source = new FieldReader(Object.fromEntries(directives), name.slice(0, 60))
     const peers = new Set(directives.flatMap(([key, value]) => (key === 'knownSentinel' ? [value] : []))).size

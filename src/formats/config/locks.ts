@@ -1,7 +1,8 @@
 import type { Millis } from '../../base/units.ts'
+import { camelCase } from '../syntax/accounting.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
 import type { Construction } from '../syntax/javascript.ts'
-import { blockIf, unreadableValue } from '../syntax/notice.ts'
+import { blockIf, type Notice, unreadableValue } from '../syntax/notice.ts'
 import { SourceCode } from '../syntax/program.ts'
 import { collectNested, FieldReader, fieldOf, scalarText } from '../syntax/source.ts'
 import type { Named } from './choose.ts'
@@ -106,13 +107,44 @@ function goElection(program: SourceCode): ImportedLock | ReadFailure {
   return 'failed' in lock ? lock : { ...lock, assumed }
 }
 
-/** A process's `--leader-elect…` flags, named like the fields of a configuration file. */
-const electionFlags = ({ flags }: Process): Fields =>
-  Object.fromEntries(
-    Object.entries(flags)
-      .filter(([name]) => name.startsWith('leaderElect'))
-      .map(([name, value]) => [name.replace(/^leaderElect(?:ion)?(?=[A-Z])/, ''), value]),
+/** Captures a timer's name in a project's own flag or variable, such as `--leader-renew-deadline` or `RETRY_PERIOD`. */
+const OWN_TIMER = /^(?:\w*(?:leader|elect|election)|lease)?(leaseDuration|renewDeadline|retryPeriod)$/i
+
+/** The election settings of a process with a `--leader-elect…` flag, named like the fields of a configuration file. */
+function electionFlags({ environment, flags }: Process): Fields {
+  const standard = Object.entries(flags)
+    .filter(([name]) => name.startsWith('leaderElect'))
+    .map(([name, value]) => [name.replace(/^leaderElect(?:ion)?(?=[A-Z])/, ''), value])
+  const variables = Object.entries(environment).map(([name, value]) => [camelCase(name.toLowerCase()), value] as const)
+  const own = [...variables, ...Object.entries(flags)].flatMap(([name, value]) => {
+    const [, timer] = OWN_TIMER.exec(name) ?? []
+    return timer ? [[timer, value]] : []
+  })
+  return Object.fromEntries(
+    (standard.length > 0 ? [...own, ...standard] : []).map(([name, value]) => [camelCase(String(name)), value]),
   )
+}
+
+/** Matches the other names that projects give each timer, such as `renewInterval`. */
+const TIMER_LOOKALIKES = {
+  leaseDuration: /^(leader\w*)?lease(duration|time|ttl|seconds)/i,
+  renewDeadline: /^(leader\w*|lease)?renew(al)?(deadline|duration|interval|period|time)/i,
+  retryPeriod: /^(leader\w*|lease)?retry(duration|interval|period|time)/i,
+}
+
+/** Reads an election from fields. A timer that they seem to set under another name does not get its default. */
+function electionOf(fields: Fields, names: Named, notices: readonly Notice[] = []): ImportedLock | ReadFailure {
+  const keys = Object.keys(fields).map(camelCase)
+  const source = new FieldReader(fields, 'leaderElection')
+  source.notices.push(...notices)
+  for (const [timer, pattern] of Object.entries(TIMER_LOOKALIKES)) {
+    const other = keys.includes(timer) ? undefined : keys.find((key) => pattern.test(key))
+    source.notices.push(
+      ...blockIf(other, [timer], `${other} is not a setting of client-go, but may stand for ${timer}.`),
+    )
+  }
+  return election(source, names)
+}
 
 function elections(config: Config, program: SourceCode): readonly (ImportedLock | ReadFailure)[] {
   if (/\b(LeaseDuration|RenewDeadline) *[:=]/.test(program.text)) return [goElection(program)]
@@ -126,14 +158,9 @@ function elections(config: Config, program: SourceCode): readonly (ImportedLock 
   const processes = program.text.includes('leader-elect')
     ? findProcesses(config, ELECTION, (process) => Object.keys(electionFlags(process)).length > 0)
     : []
-  const fromFlags = processes.map((process) => {
-    const source = new FieldReader(electionFlags(process), 'leaderElection')
-    source.notices.push(...process.notices)
-    return election(source, process)
-  })
   const found = [
-    ...blocks.map((fields) => election(new FieldReader(fields, 'leaderElection'), { name: ELECTION })),
-    ...fromFlags,
+    ...blocks.map((fields) => electionOf(fields, { name: ELECTION })),
+    ...processes.map((process) => electionOf(electionFlags(process), process, process.notices)),
   ]
   if (found.length > 0) return found
   const prefixed = prefixedElection(program)

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Fields } from '../syntax/fields.ts'
 import { SourceCode } from '../syntax/program.ts'
 import { FieldReader, fieldOf, findObjectsWith, itemsOf, scalarText } from '../syntax/source.ts'
-import { type Config, type ConfigEntry, noticeIf, type Optional } from './config.ts'
+import type { Config, ConfigEntry, Optional } from './config.ts'
 
 /** The three profiles of memberlist (config.go). Times are milliseconds. */
 const lan = {
@@ -53,6 +53,8 @@ type MembershipSettings = typeof lan & {
 /** A failure detector configuration, with the system's defaults applied. */
 export interface ImportedMembership extends ConfigEntry {
   readonly settings: Optional<MembershipSettings>
+  /** The keys in `settings` whose values are guesses. */
+  readonly assumed?: readonly string[]
 }
 
 const profiles = { LAN: lan, WAN: wan, Local: local }
@@ -123,6 +125,12 @@ interface ProfileAssignment {
 }
 
 const PROFILE_CALL = /(?:(?<![\w.])([\w.]{1,100})[ \t]*(:=|=|:)[ \t]*(?:\w+\.)?)?Default(LAN|WAN|Local)Config\b/g
+/** The settings that decide when a node is declared dead and that differ between profiles, by their field. */
+const PROFILE_FIELDS = {
+  probeInterval: 'probeInterval',
+  probeTimeout: 'probeTimeout',
+  suspicionMultiplier: 'suspicionMult',
+}
 /** Bounds the work for one file. */
 const MAX_CONFIGS = 20
 
@@ -153,9 +161,14 @@ function memberlist({ text }: Config): readonly ImportedMembership[] {
     }),
   )
   if (all.length < 2) {
-    const read = readMemberlist(program.assigned(system, /^[A-Z]/), profiles[all[0]?.profile ?? 'LAN'], isSerf)
-    const assumed = noticeIf(all.length === 0 && !isSerf, 'The text names no profile, so DefaultLANConfig is assumed.')
-    return [{ ...read, name: system, aliases: [all[0]?.variable], notices: [...assumed, ...read.notices] }]
+    const source = program.assigned(system, /^[A-Z]/)
+    const assumed = Object.entries(PROFILE_FIELDS).flatMap(([key, field]) => (source.has(field) ? [] : [key]))
+    const read = readMemberlist(source, profiles[all[0]?.profile ?? 'LAN'], isSerf)
+    const entry = { ...read, name: system, aliases: [all[0]?.variable] }
+    if (all.length > 0 || isSerf) return [entry]
+    return [
+      { ...entry, assumed, notices: ['The text names no profile, so DefaultLANConfig is assumed.', ...read.notices] },
+    ]
   }
   return all.map((own) => {
     const source = program.assigned(system, /^[A-Z]/, (offset) => isInScope(program.text, all, own, offset))
