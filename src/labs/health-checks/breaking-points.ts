@@ -142,8 +142,24 @@ function describeEjectionLimit({ outlierOne, outlierShare, replicas }: HealthPar
         'so a failing one keeps its traffic. '
 }
 
-const restartsInOutage = ({ dbCritical, liveReads }: HealthParams): boolean =>
-  dbCritical && (liveReads === 'critical' || liveReads === 'all')
+const checksDatabase = (scope: HealthParams['liveReads'], isCritical: boolean): boolean =>
+  isCritical && (scope === 'critical' || scope === 'all')
+
+const restartsInOutage = ({ dbCritical, liveReads }: HealthParams): boolean => checksDatabase(liveReads, dbCritical)
+
+/**
+ * The longest outage in which no probe of the database can fail often enough. The kubelet times a probe from its pod's
+ * start, so pods that started together fail together, which the test runs' independent timers rarely do.
+ */
+function safeOutage(values: HealthParams): Millis {
+  const { dbCritical, liveFall, livePeriod, panicThreshold, readyFall, readyPeriod, readyReads, rotationBy } = values
+  const isRemoved = rotationBy === 'readiness' && panicThreshold === 0 && checksDatabase(readyReads, dbCritical)
+  const limit = Math.min(
+    isRemoved ? (readyFall - 1) * readyPeriod : Infinity,
+    restartsInOutage(values) ? (liveFall - 1) * livePeriod : Infinity,
+  )
+  return limit + (values.checkMode === 'background' ? (values.checkFall - 1) * values.dbInterval : 0)
+}
 
 /**
  * Returns alternative settings under which a database outage could do harm. They are worth testing, because a
@@ -288,6 +304,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       ],
       circumstances: ['arrivalRate', 'readyReads', 'liveReads', 'replicas', 'checkMode', 'dbInterval', 'checkFall'],
       whatIf: whatIfOutageHarms,
+      maxHeld: safeOutage,
       caveats: (values) => [
         failsAtOnce(values) && 'One 503 fails Envoy’s check, as it does without retriable_statuses.',
       ],

@@ -1,4 +1,4 @@
-import type { Millis } from '../../../base/units.ts'
+import { formatDuration, type Millis } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/tools.ts'
 import { type ProbeConfig, type ProbeKind, probeDefaults, probeKinds } from '../../../engines/health/container.ts'
 import { selectEntry } from '../../../formats/config/choose.ts'
@@ -9,6 +9,7 @@ import { describeFailures, type Notice } from '../../../formats/syntax/notice.ts
 import { FieldReader } from '../../../formats/syntax/source.ts'
 import { readYaml } from '../../../formats/syntax/yaml.ts'
 import { findContainers, type ProbedContainer, probeFields, selectMainContainer } from './containers.ts'
+import { commandOf, readCommandTimeout, runsScript } from './exec-command.ts'
 
 /** A probe's settings. Those that are set but unreadable are undefined. */
 export type ImportedProbe = Optional<ProbeConfig>
@@ -19,8 +20,8 @@ type ProbeField = readonly [ProbeKind, Exclude<keyof ProbeConfig, 'successThresh
 export interface ImportedProbes {
   /** Contains only the enabled probes. */
   readonly probes: Readonly<Partial<Record<ProbeKind, ImportedProbe>>>
-  /** The fields that Helm values leave out. The chart decides them, so Kubernetes' defaults are only a guess. */
-  readonly omitted?: readonly ProbeField[]
+  /** The fields whose values are only a guess, because a Helm chart or a probe's script decides them. */
+  readonly assumed?: readonly ProbeField[]
   /** The pod's `terminationGracePeriodSeconds`, in milliseconds. */
   readonly grace?: Millis
   /** The workload's replica count, if specified. */
@@ -132,7 +133,7 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
       continue
     }
     const source = new FieldReader(fields, key)
-    probes[kind] = readProbe(kind, source)
+    probes[kind] = readProbe(kind, source, readCommandTimeout(commandOf(fields)))
     for (const handler of HANDLERS) {
       if (source.take(handler) !== undefined) handlers.add(handler)
       recordUsage(fields, handler, 'handled')
@@ -152,9 +153,14 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
   const omitted = isHelmValues(found) ? listOmitted(container) : []
   if (omitted.length > 0)
     notices.push('The chart decides the probe fields that these values leave out. Kubernetes’ defaults are assumed.')
+  const scripted = probeKinds.filter(
+    (kind) => (probes[kind]?.timeout ?? 0) > SECOND && runsScript(commandOf(container[probeFields[kind]])),
+  )
+  if (scripted.length > 0) notices.push('A probe’s script is assumed to have no shorter timeout than timeoutSeconds.')
+  const assumed = [...omitted, ...scripted.map((kind) => [kind, 'timeout'] as const)]
   return {
     probes,
-    ...(omitted.length > 0 && { omitted }),
+    ...(assumed.length > 0 && { assumed }),
     ...(grace !== undefined && { grace: grace * SECOND }),
     ...(count !== undefined && { replicas: count }),
     notices: [...notices, ...podSpec.notices, ...workload.notices],
@@ -162,9 +168,10 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
 }
 
 /**
- * Reads one probe. An omitted field gets its default, as does a 0 where Kubernetes needs more (`SetDefaults_Probe`).
+ * Reads one probe. An omitted field gets its default, as does a 0 where Kubernetes needs more (`SetDefaults_Probe`). An
+ * exec probe fails after its command's own timeout, if that is the shorter one.
  */
-function readProbe(kind: ProbeKind, source: FieldReader): ImportedProbe {
+function readProbe(kind: ProbeKind, source: FieldReader, commandTimeout: Millis): ImportedProbe {
   const key = probeFields[kind]
   const read = (field: string, setting: keyof ProbeConfig, unit = 1): number | undefined => {
     const defaultValue = probeDefaults[setting]
@@ -178,10 +185,17 @@ function readProbe(kind: ProbeKind, source: FieldReader): ImportedProbe {
   const successThreshold = read('successThreshold', 'successThreshold')
   if (kind !== 'readiness' && successThreshold && successThreshold > 1)
     source.notices.push(`${key}.successThreshold must be 1 in Kubernetes; 1 is used.`)
+  const initialDelay = read('initialDelaySeconds', 'initialDelay', SECOND)
+  const period = read('periodSeconds', 'period', SECOND)
+  const timeout = read('timeoutSeconds', 'timeout', SECOND)
+  if (timeout && commandTimeout < timeout)
+    source.notices.push(
+      `The command of ${key} times out after ${formatDuration(commandTimeout)}, before timeoutSeconds.`,
+    )
   return {
-    initialDelay: read('initialDelaySeconds', 'initialDelay', SECOND),
-    period: read('periodSeconds', 'period', SECOND),
-    timeout: read('timeoutSeconds', 'timeout', SECOND),
+    initialDelay,
+    period,
+    timeout: timeout && Math.min(timeout, commandTimeout),
     successThreshold: kind === 'readiness' ? successThreshold : 1,
     failureThreshold: read('failureThreshold', 'failureThreshold'),
   }

@@ -37,10 +37,10 @@ function putProbe(settings: HealthSettings, kind: ProbeKind, probe: ImportedProb
 
 /** Converts probes to lab settings. Routing follows readiness, as in Kubernetes. */
 function imported({
+  assumed = [],
   grace,
   names: choices,
   notices,
-  omitted = [],
   probes,
   replicas,
 }: ImportedProbes): ImportResult<typeof params> {
@@ -77,7 +77,7 @@ function imported({
       assumed: [
         ...(liveness ? ['liveReads'] : []),
         ...(readiness ? ['readyReads'] : []),
-        ...omitted.map(([kind, field]) => names[kind][field]),
+        ...assumed.map(([kind, field]) => names[kind][field]),
       ],
       ...reportNotices([...notices, ...settings.notices]),
       ...(choices && { names: choices }),
