@@ -18,6 +18,10 @@ const QUEUE = '{ type: rabbitmq, metadata: { queueLength: "20" } }'
 const deployment = (containers: string): string =>
   `kind: Deployment\nmetadata: { name: app }\nspec: { replicas: 2, template: { spec: { containers: [${containers}] } } }`
 const SLEEPING = '{ name: app, readinessProbe: {}, lifecycle: { preStop: { sleep: { seconds: 10 } } } }'
+const election = (lease: number, deadline: number, retry: number): string =>
+  `leaderElection: { leaseDuration: ${lease}s, renewDeadline: ${deadline}s, retryPeriod: ${retry}s }`
+const hook = (command: string): string => `preStop:\n  exec:\n    command: ${command}`
+const SENTINEL = 'sentinel monitor main redis 6379 2'
 const ANALYSIS = 'analysis: { templates: [{ templateName: errors }] }'
 const rollout = (canary: string, metric = '', template = ''): string => `kind: Rollout
 spec: { replicas: 4, strategy: { canary: { ${canary} } } }
@@ -31,6 +35,8 @@ spec:
         provider: { prometheus: { query: "sum(rate(failed[1m])) / sum(rate(all[1m]))" } } }`
 const steps = (...pauses: readonly number[]): string =>
   `steps: [${pauses.map((pause, index) => `{ setWeight: ${20 * (index + 1)} }, { pause: { duration: ${pause} } }`)}]`
+const scaledCanary = (scale: string, weight: number): string =>
+  rollout(`trafficRouting: {}, steps: [{ setCanaryScale: { ${scale} } }, { setWeight: ${weight} }]`)
 const flagger = (spec: string, metrics: string): string =>
   `kind: Canary\nspec: { ${spec} analysis: { stepWeight: 20, metrics: [${metrics}] } }`
 const simpleScaling = (cooldown: number): string => `resource "aws_autoscaling_policy" "up" {
@@ -84,6 +90,9 @@ describe('a file that the lab cannot follow', () => {
     ['deployment-controller', rollout(`${steps(60)}, ${ANALYSIS.replace('errors', 'absent')}`), 'limit'],
     ['deployment-controller', flagger('', '{ name: request-duration }'), 'limit'],
     ['deployment-controller', flagger('skipAnalysis: true,', '{ name: request-success-rate, threshold: 99 }'), 'limit'],
+    ['distributed-lock', 'leaderElection: { leaseDuration: 60s, renewInterval: 4s }', 'renewDeadline'],
+    ['distributed-lock', 'leaderElection: { leaseDuration: 60s, renewDeadline: 9s, renewInterval: 4s }', undefined],
+    ['distributed-lock', 'manager --leader-elect --leader-elect-retry-duration=8s', 'retryPeriod'],
     ['health-checks', 'outlier_detection: { enforcing_failure_percentage: 100 }', 'outliers'],
     [
       'distributed-lock',
@@ -91,6 +100,27 @@ describe('a file that the lab cannot follow', () => {
       'renewDeadline',
     ],
     ['split-brain', 'etcd --heartbeat-interval=500 --election-timeout=1000', 'electionTimeout'],
+    [
+      'split-brain',
+      `${SENTINEL}\nsed -i "s/down-after-milliseconds main.*/down-after-milliseconds main 3000/" a`,
+      'electionTimeout',
+    ],
+    ['split-brain', `${SENTINEL}\n# sentinel down-after-milliseconds main 3000`, undefined],
+    ['deployment-controller', deployment('{ readinessProbe: { initialDelaySeconds: 600 } }'), 'deadline'],
+    [
+      'deployment-controller',
+      deployment('{ readinessProbe: { periodSeconds: 300, successThreshold: 3 } }'),
+      'deadline',
+    ],
+    ['deployment-controller', deployment('{ readinessProbe: { initialDelaySeconds: 590 } }'), undefined],
+    ['deployment-controller', scaledCanary('replicas: 1', 26), 'capacity'],
+    ['deployment-controller', scaledCanary('replicas: 1', 25), undefined],
+    ['deployment-controller', scaledCanary('weight: 10', 50), 'capacity'],
+    [
+      'deployment-controller',
+      scaledCanary('weight: 10 } }, { setCanaryScale: { matchTrafficWeight: true', 50),
+      undefined,
+    ],
   ])('in %s, %j leaves this setting to the user: %s', async (id, text, setting) => {
     const { unread } = await readUnread(id, text)
     expect(unread).toEqual(setting ? expect.arrayContaining([setting]) : [])
@@ -116,10 +146,27 @@ describe('an HPA beside its workload', () => {
     expect((await withWorkload(containers)).scenario.params).toMatchObject({ podRequests })
   })
 
+  test.each([
+    ['Always', 'missing'],
+    ['Never', 'present'],
+  ])('with an init container that has no request and restarts %s, the requests are %s', async (policy, podRequests) => {
+    const init = `initContainers: [{ image: proxy, restartPolicy: ${policy} }], containers`
+    const loaded = await load('autoscaling', `${hpa('')}\n---\n${deployment(APP).replace('containers', init)}`)
+    expect(loaded.scenario.params).toMatchObject({ podRequests })
+  })
+
   test('no value holds without a CPU request', async () => {
     const loaded = await withWorkload('{ image: app }')
     for (const { key } of loaded.declared.points)
       expect(searchValues(loaded, key)).toMatchObject({ holds: null, reason: expect.stringContaining('no request') })
+  })
+
+  test('a surge meets the fleet that the HPA keeps, whatever the workload’s replicas', async () => {
+    const surge = async (replicas: number) => {
+      const text = `${hpa('')}\n---\n${deployment(APP).replace('replicas: 2', `replicas: ${replicas}`)}`
+      return searchValues(await load('autoscaling', text), 'surge').holds?.value
+    }
+    expect(await surge(4)).toBe(await surge(1))
   })
 
   test('a new pod is not ready before its probe’s initial delay', async () => {
@@ -129,7 +176,12 @@ describe('an HPA beside its workload', () => {
 })
 
 test.each([
-  ['gossip', 'partition', 'phi_convict_threshold: 8', 18_000],
+  ['gossip', 'partition', 'phi_convict_threshold: 8', 9000],
+  ['distributed-lock', 'outage', election(60, 30, 20), 7500],
+  ['distributed-lock', 'outage', election(15, 10, 2), 5000],
+  ['distributed-lock', 'outage', election(60, 30, 24), 6000],
+  ['distributed-lock', 'pause', election(60, 30, 20), 15_000],
+  ['distributed-lock', 'outage', 'concurrency.NewSession(client, concurrency.WithTTL(60))', 20_000],
   ['split-brain', 'stall', 'performance { raft_multiplier = 5 }', 1500],
   ['split-brain', 'stall', 'etcd --heartbeat-interval=100 --election-timeout=1000', 800],
   ['distributed-lock', 'pause', 'concurrency.NewSession(client, concurrency.WithTTL(60))', 40_000],
@@ -145,6 +197,92 @@ test.each([
   ['deployment-controller', 'load', deployment(SLEEPING), 50],
 ])('in %s, %s of %j holds only below %d', async (id, key, text, limit) => {
   expect(searchValues(await load(id, text), key).holds?.value).toBeLessThan(limit)
+})
+
+test.each([
+  [
+    'split-brain',
+    `consul agent -bootstrap-expect 3 -hcl 'performance { raft_multiplier = 1 }'`,
+    { electionTimeout: 1000 },
+  ],
+  [
+    'split-brain',
+    `server:\n  bootstrapExpect: 3\n  extraConfig: '{"performance": {"raft_multiplier": 2}}'`,
+    { electionTimeout: 2000 },
+  ],
+  ['split-brain', 'consul agent -bootstrap-expect 3\n# performance { raft_multiplier = 1 }', { electionTimeout: 5000 }],
+  [
+    'split-brain',
+    `${SENTINEL}\necho 'sentinel down-after-milliseconds main 3000' >> a.conf`,
+    { electionTimeout: 3000 },
+  ],
+  ['deployment-controller', `apiVersion: extensions/v1beta1\n${deployment(SLEEPING)}`, { unavailablePods: 1 }],
+  ['distributed-lock', 'manager --leader-elect --leader-renew-deadline=4s', { renewDeadline: 4000 }],
+  ['distributed-lock', 'RETRY_PERIOD=5s manager --leader-elect', { retryPeriod: 5000 }],
+  ['distributed-lock', 'agent --leader-elect --cluster-lease-duration=40s', { leaseDuration: 15_000 }],
+  ['deployment-controller', hook('[sh, -c, sleep, "20"]'), { preStop: 0 }],
+  ['deployment-controller', hook('[sleep 20]'), { preStop: 0 }],
+  ['deployment-controller', hook('[sleep, "20"]'), { readinessProbe: 'assumed' }],
+])('in %s, %j gives %j', async (id, text, params) => {
+  expect((await load(id, text)).scenario.params).toMatchObject(params)
+})
+
+test('a Nomad server is not read as Consul, whose timeouts are five times as long', async () => {
+  expect(await loadImport('split-brain', 'server {\n  enabled = true\n  bootstrap_expect = 3\n}')).toBeUndefined()
+})
+
+describe('an exec probe with a timeout of 10 s', () => {
+  const withCommand = (command: string) =>
+    load('health-checks', `livenessProbe: { timeoutSeconds: 10, exec: { command: [${command}] } }`)
+
+  test.each([
+    ['/bin/grpc_health_probe, -addr=:80', 1000],
+    ['grpc-health-probe, -connect-timeout=2s, -rpc-timeout=4s', 4000],
+    ['sh, -c, "curl -f --max-time 2 localhost"', 2000],
+    ['curl, -m, 20, localhost', 10_000],
+    ['wget, -T, 3, localhost', 3000],
+    ['sh, -c, "timeout -s 9 5 redis-cli ping"', 5000],
+    ['pg_isready, -U, app', 3000],
+    ['pg_isready, -t, 6', 6000],
+    ['cat, /tmp/healthy', 10_000],
+  ])('and the command [%s] fails after %d ms', async (command, liveTimeout) => {
+    expect((await withCommand(command)).scenario.params).toMatchObject({ liveTimeout })
+  })
+
+  test('has an assumed timeout if it runs a script', async () => {
+    expect((await withCommand('/health/ping.sh, 5')).sources).toMatchObject({ liveTimeout: 'assumed' })
+  })
+})
+
+test('no outage holds in which pods that started together can all fail readiness', async () => {
+  const loaded = await loadImported('health-checks', 'readinessProbe: { periodSeconds: 50, failureThreshold: 2 }', {
+    replicas: 12,
+  })
+  expect(searchValues(loaded, 'outage').holds?.value).toBeLessThanOrEqual(50_000)
+})
+
+test('idle pods are said to be removed only after the window, a metric interval and an evaluation', async () => {
+  const loaded = await load('autoscaling', hpa('behavior: { scaleDown: { stabilizationWindowSeconds: 60 } }'))
+  expect(searchValues(loaded, 'scaleDown').holds?.value).toBeGreaterThanOrEqual(90_000)
+})
+
+test('without a profile, the memberlist settings that a snippet leaves out are assumed', async () => {
+  const { sources } = await load('gossip', 'conf.ProbeInterval = 2 * time.Second')
+  expect(sources).toMatchObject({ probeInterval: 'file', suspicionMultiplier: 'assumed' })
+})
+
+test('what Helm’s autoscaling values leave to their chart is assumed', async () => {
+  const { scenario, sources } = await load('autoscaling', 'autoscaling:\n  enabled: true\n  minReplicas: 12')
+  expect(scenario.params).toMatchObject({ minInstances: 12, maxInstances: 24 })
+  expect(sources).toMatchObject({ maxInstances: 'assumed', hpaCpu: 'assumed' })
+})
+
+test('an analysis step whose four measurements must all fail does not detect errors at its limit', async () => {
+  const text = rollout(
+    `steps: [{ setWeight: 50 }, { ${ANALYSIS} }, { pause: { duration: 1800 } }]`,
+    'count: 4, failureLimit: 3,',
+  )
+  expect(searchValues(await load('deployment-controller', text), 'rareErrors').holds?.value).toBeGreaterThan(0.05)
 })
 
 test('no stall beyond etcd’s election timeout holds, even if latency delays the simulated election', async () => {
@@ -179,7 +317,7 @@ test.each([
   ['health-checks', 'stall', 'livenessProbe: {}\nreadinessProbe: { periodSeconds: 2 }', 'after a stall of 5 s'],
   ['health-checks', 'stall', 'readinessProbe: { periodSeconds: 2 }', 'after a stall of 5 s'],
   ['distributed-lock', 'pause', 'SET job owner NX PX 60000', 'the work, which takes 800 ms'],
-  ['distributed-lock', 'outage', 'leaderElection: { leaderElect: true }', 'times out after 5 s'],
+  ['distributed-lock', 'outage', 'leaderElection: { leaderElect: true }', 'One that keeps hanging'],
 ])('in %s, %s of %j says “%s”', async (id, key, file, phrase) => {
   const loaded = await load(id, file)
   const { dependsOn, verdict } = describeBreakingPoint(loaded.lab, searchValues(loaded, key))

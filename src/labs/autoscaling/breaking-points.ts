@@ -68,6 +68,18 @@ function capacityFor(values: ScalingParams): number {
   return roundUp((rate * values.heavier) / (middle * scaleUpLevelOf(values)))
 }
 
+/**
+ * Returns the settings that start an HPA with the fleet at which it settles. A manifest's `replicas` can be far larger,
+ * and the HPA would keep those pods for the minutes in which a test run's load rises.
+ */
+function withSettledFleet(values: ScalingParams): Partial<ScalingParams> {
+  const { capacity, hpaOnCpu, hpaOnRequests, hpaRequests, maxInstances, policy, rate } = values
+  if (policy !== 'hpa') return {}
+  const forRequests = hpaOnRequests ? Math.ceil(rate / hpaRequests) : 0
+  const forCpu = hpaOnCpu || !hpaOnRequests ? instancesAtRest(values, capacity) : 0
+  return { startInstances: Math.min(maxInstances, Math.max(fleetAtRest(values), forCpu, forRequests)) }
+}
+
 const fleetAtRest = ({ minInstances }: ScalingParams): number => Math.max(1, minInstances)
 
 /** The first CPU utilization that exceeds the target by more than the tolerance. An HPA reads it in whole percent. */
@@ -186,6 +198,8 @@ const scaleDownPoint: BreakingPoint<ScalingParams> = {
   whyNot,
   caveats: (values) => ['It assumes that an idle pod uses no CPU.', describeMemory(values), ...describeMetrics(values)],
   range: (values) => [Math.max(10 * MINUTE, 2 * (values.hpaDownWindow + timeToScale(values))), 1000],
+  // The simulated metrics are collected in step with the evaluations, but real ones can be an interval older.
+  timingMargin: ({ metricPeriod }) => metricPeriod,
   testRun(values, lasts, phase) {
     const fleet = Math.min(values.maxInstances, 2 * fleetAtRest(values))
     const at = atPhase(values.metricLag + values.metricWindow + MINUTE, values.evaluatePeriod, phase)
@@ -241,7 +255,7 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
         const at = atPhase(Math.min(2 * MINUTE, timeToScale(values)), values.evaluatePeriod, phase)
         const lasts = Math.max(3 * MINUTE, 3 * timeToScale(values))
         const acts = [{ at, do: 'surge', with: { factor, lasts } }]
-        return { ...requestsFail, harm: requestsAreSlow, acts, until: at + lasts }
+        return { ...requestsFail, set: withSettledFleet(values), harm: requestsAreSlow, acts, until: at + lasts }
       },
     },
     {
@@ -263,7 +277,7 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
         const peakFactor = rampFactorOf(values)
         return {
           ...requestsFail,
-          set: { loadShape: 'ramp', peakFactor },
+          set: { ...withSettledFleet(values), loadShape: 'ramp', peakFactor },
           harm: requestsAreSlow,
           until: rampTime + 3 * timeToScale(values),
           control: { ...requestsFail, set: { loadShape: 'steady' }, until: 3 * timeToScale(values) },

@@ -92,6 +92,7 @@ test('a realistic Rollout is imported with a notice for every unsupported field'
       "The metric memory was ignored.",
       "The condition does not handle an empty result, so missing data is an error. Five in a row abort the release.",
       "Argo Rollouts delays the analysis until its startingStep, but the lab runs it from the first step.",
+      "setCanaryScale gives the canary a smaller share of the pods than of the traffic, so it is overloaded sooner than in the lab.",
     ]
   `)
 })
@@ -159,7 +160,7 @@ test.each(['canary: {steps: [{setWeight: 10}, {pause: {}}]}', 'blueGreen: {autoP
 test('an analysis step holds its weight for as long as it measures', async () => {
   const template = file('rollout').split('---')[1]!.replace('failureLimit: "3"', 'count: 4')
   const steps = 'canary: {steps: [{setWeight: 20}, {analysis: {templates: [{templateName: health}]}}]}'
-  expect((await importManifest(`${rollout(steps)}---${template}`)).set).toMatchObject({ pause: 90_000, checkCount: 0 })
+  expect((await importManifest(`${rollout(steps)}---${template}`)).set).toMatchObject({ pause: 90_000, checkCount: 4 })
 })
 
 test('twelve weights are imported, with a notice about the rest', async () => {

@@ -3,7 +3,7 @@ import type { ImportFailure } from '../../../contract/tools.ts'
 import { recordUsage } from '../../syntax/accounting.ts'
 import { isFields } from '../../syntax/fields.ts'
 import { blockIf, type Notice } from '../../syntax/notice.ts'
-import { FieldReader, fieldOf, itemsOf } from '../../syntax/source.ts'
+import { FieldReader, fieldOf, itemsOf, scalarText } from '../../syntax/source.ts'
 import { readAnalysis } from './analysis.ts'
 import { defaultRollingLimits, readRollingLimits, readWorkload } from './deployment.ts'
 import { failureIn, findObject, type ReleasePlan, withDefaults } from './plan.ts'
@@ -40,7 +40,15 @@ export function readArgoRollout(
   }
   // These only name the Services that the controller updates.
   for (const key of ['canaryService', 'stableService', 'activeService', 'previewService']) source.take(key)
-  notices.push(...source.finish())
+  notices.push(
+    ...blockIf(
+      overloadsCanary(itemsOf(fieldOf(canary, 'steps')), workload.replicas),
+      ['capacity'],
+      'setCanaryScale gives the canary a smaller share of the pods than of the traffic, ' +
+        'so it is overloaded sooner than in the lab.',
+    ),
+    ...source.finish(),
+  )
   // Every traffic router is modelled alike.
   recordUsage(canary, 'trafficRouting', 'handled')
   return plan
@@ -66,14 +74,22 @@ function readCanary(source: FieldReader, objects: readonly unknown[], notices: N
   const held = duration
     ? `Its duration of ${formatDuration(duration)} was added to each pause.`
     : 'Its duration is not specified, so review the Pause setting.'
-  notices.push(`An analysis step is simulated as a background analysis. ${held}`)
-  // A step whose failureLimit allows every measurement to fail never stops the release, unlike an endless analysis.
-  const { checkCount = 0, failureLimit = 0 } = plan
-  return {
-    ...plan,
-    checkCount: checkCount <= failureLimit ? checkCount : 0,
-    pause: (plan.pause ?? 0) + (duration ?? 0) || undefined,
-  }
+  notices.push(`An analysis step is simulated as a background analysis that runs once. ${held}`)
+  return { ...plan, pause: (plan.pause ?? 0) + (duration ?? 0) || undefined }
+}
+
+/** Whether `setCanaryScale` leaves the canary a smaller share of the pods than of the traffic at some step. */
+function overloadsCanary(steps: readonly unknown[], replicas = Infinity): boolean {
+  let [weight, scale] = [0, 100]
+  return steps.some((step) => {
+    const read = (...path: readonly string[]): number => Number(scalarText(fieldOf(step, ...path)))
+    if (read('setWeight') >= 0) weight = read('setWeight')
+    if (fieldOf(step, 'setCanaryScale')) {
+      const shares = [read('setCanaryScale', 'weight'), (100 * read('setCanaryScale', 'replicas')) / replicas]
+      scale = shares.find((share) => share >= 0) ?? 100
+    }
+    return weight > scale
+  })
 }
 
 /** Duration of an analysis step. Argo takes the first measurement right after `initialDelay`. */

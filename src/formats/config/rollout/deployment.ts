@@ -3,20 +3,31 @@ import { recordUsage } from '../../syntax/accounting.ts'
 import { blockIf, type Notice, unreadableValue } from '../../syntax/notice.ts'
 import { type FieldReader, fieldOf, scalarText } from '../../syntax/source.ts'
 import { failureIn, type ReleasePlan, withDefaults } from './plan.ts'
-import { readPodTemplate } from './pod-template.ts'
+import { readPodTemplate, readReadinessWait } from './pod-template.ts'
 
 /** The defaults of a rolling update, in Kubernetes and in Argo Rollouts. */
 export const defaultRollingLimits = { maxSurge: '25%', maxUnavailable: '25%' }
 
+/** The defaults of a Deployment in the retired API `extensions/v1beta1`. */
+const EXTENSIONS_LIMITS = { maxSurge: 1, maxUnavailable: 1 }
+
 /** Reads the spec fields common to a Deployment and a Rollout. */
 export function readWorkload(object: unknown, notices: Notice[]): ReleasePlan {
   const spec = withDefaults(fieldOf(object, 'spec'), 'spec', { minReadySeconds: 0, progressDeadlineSeconds: 600 })
+  const template = spec.take('template')
   const plan = {
     replicas: spec.integer('replicas', 1),
     minReady: spec.time('minReadySeconds', 1000),
     deadline: spec.time('progressDeadlineSeconds', 1000),
-    ...readPodTemplate(spec.take('template'), notices),
+    ...readPodTemplate(template, notices),
   }
+  notices.push(
+    ...blockIf(
+      readReadinessWait(template) >= (plan.deadline ?? Infinity),
+      ['deadline'],
+      'A readiness or startup probe cannot pass within progressDeadlineSeconds, so every release misses its deadline.',
+    ),
+  )
   if (fieldOf(object, 'spec', 'replicas') === undefined)
     notices.push('The manifest has no replica count, so one is assumed.')
   notices.push(...spec.finish('strategy', 'selector', 'workloadRef'))
@@ -47,7 +58,7 @@ export function readRollingLimits(source: FieldReader, replicas: number | undefi
   return plan
 }
 
-/** Reads an `apps/v1` Deployment. Returns an error if it is invalid. */
+/** Reads a Deployment. Returns an error if it is invalid. */
 export function readDeployment(object: unknown, notices: Notice[]): ReleasePlan | ImportFailure {
   const strategy = withDefaults(fieldOf(object, 'spec', 'strategy'), 'strategy', { type: 'RollingUpdate' })
   const type = strategy.take('type')
@@ -63,7 +74,8 @@ export function readDeployment(object: unknown, notices: Notice[]): ReleasePlan 
     notices.push(...strategy.finish())
     return { ...workload, strategy: 'recreate' }
   }
-  const update = withDefaults(strategy.take('rollingUpdate'), 'rollingUpdate', defaultRollingLimits)
+  const defaults = fieldOf(object, 'apiVersion') === 'extensions/v1beta1' ? EXTENSIONS_LIMITS : defaultRollingLimits
+  const update = withDefaults(strategy.take('rollingUpdate'), 'rollingUpdate', defaults)
   const limits = readRollingLimits(update, workload.replicas, notices)
   notices.push(...strategy.finish(), ...update.finish())
   return { ...workload, ...limits, strategy: 'rolling' }

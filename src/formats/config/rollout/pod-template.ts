@@ -7,16 +7,20 @@ import { isSidecar } from '../kubernetes.ts'
 import { type ReleasePlan, withDefaults } from './plan.ts'
 
 const SHELL_PREFIX = /^(?:\S*\/)?(?:ba|a|da)?sh +-\w*c +/
+const SLEEP_PROGRAM = /^(?:\S*\/)?sleep$/
 const SLEEP = /^(?:exec +)?(?:\S*\/)?sleep +(\d+(?:\.\d+)?)([smh]?)$/
 
 /**
  * Adds up the `sleep` commands that a hook starts with. A later command may stop the process, so counting ends there.
  */
 export function readSleepCommand(command: readonly unknown[], notices: Notice[]): Millis | undefined {
-  const script = command
-    .map((word) => (typeof word === 'object' ? '?' : String(word)))
-    .join(' ')
-    .slice(0, 2000)
+  const words = command.map((word) => (typeof word === 'object' ? '?' : String(word)))
+  const script = words.join(' ').slice(0, 2000)
+  // The kubelet runs the first word as a program, and a shell runs only the word after `-c`.
+  if (words[0]?.includes(' ') || (SHELL_PREFIX.test(script) && SLEEP_PROGRAM.test(words[2] ?? ''))) {
+    notices.push('The preStop command fails at once, because its words are split wrongly. Write [sh, -c, "sleep 10"].')
+    return 0
+  }
   const statements = script
     .replace(SHELL_PREFIX, '')
     .split(/;|&&|\n/)
@@ -89,6 +93,18 @@ function readStartLimit(container: unknown, notices: Notice[]): Millis | undefin
 /** The probes that keep a pod unready, and so without traffic, until they pass. */
 const GATING_PROBES = ['readinessProbe', 'startupProbe']
 
+/** The least time until a new pod is ready, given its probes' initial delays and success thresholds. */
+export function readReadinessWait(template: unknown): Millis {
+  const waits = itemsOf(fieldOf(template, 'spec', 'containers'))
+    .flatMap((container) => GATING_PROBES.map((probe) => fieldOf(container, probe)))
+    .map((probe) => {
+      const read = (key: string): number => Number(scalarText(fieldOf(probe, key))) || 0
+      const period = read('periodSeconds') || PROBE_DEFAULTS.periodSeconds
+      return 1000 * (read('initialDelaySeconds') + Math.max(0, read('successThreshold') - 1) * period)
+    })
+  return waits.reduce((most, wait) => Math.max(most, wait), 0)
+}
+
 /**
  * Returns whether a probe keeps requests from the main container while it starts, or undefined if the manifest does not
  * say. A known sidecar's probe checks only the sidecar, but another container's may check the main one.
@@ -96,7 +112,8 @@ const GATING_PROBES = ['readinessProbe', 'startupProbe']
 function readReadiness(main: unknown, containers: readonly unknown[]): ReleasePlan['readinessProbe'] {
   if (GATING_PROBES.some((probe) => isFields(fieldOf(main, probe)))) return 'present'
   // A pasted preStop hook is given a container as its parent, which says nothing about the real one's probes.
-  const isShown = isFields(main) && Object.keys(main).some((key) => key !== 'lifecycle')
+  const keys = isFields(main) ? Object.keys(main) : []
+  const isShown = keys.some((key) => key !== 'lifecycle' && (key !== 'name' || !keys.includes('lifecycle')))
   const mayBeProbed = containers
     .filter((container) => container === main || !isSidecar(container))
     .some((container) => GATING_PROBES.some((probe) => fieldOf(container, probe)))

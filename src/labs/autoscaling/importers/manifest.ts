@@ -1,9 +1,9 @@
-import type { Millis } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { ImportResult } from '../../../contract/tools.ts'
 import type { HpaSpec } from '../../../engines/autoscaling/hpa/spec.ts'
 import { type Named, selectEntry } from '../../../formats/config/choose.ts'
 import { podSpecOf, readObjects } from '../../../formats/config/kubernetes.ts'
+import { readReadinessWait } from '../../../formats/config/rollout/pod-template.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import { describeFailures, type Notice, reportNotices } from '../../../formats/syntax/notice.ts'
 import { fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
@@ -17,12 +17,14 @@ import { hpaToSettings, type WorkloadInfo } from './settings.ts'
 
 /** Matches YAML documents that may contain an autoscaler or its workload. */
 const MENTION =
-  /HorizontalPodAutoscaler|ScaledObject|maxReplicas|kind["']?:\s*["']?(Deployment|StatefulSet|ReplicaSet|Rollout)/
+  /HorizontalPodAutoscaler|ScaledObject|m(ax|in)Replicas|targetCPU|kind["']?:\s*["']?(Deployment|StatefulSet|ReplicaSet|Rollout)/
 
 /** An autoscaler that the user can select. */
 interface Candidate extends Named {
   readonly object: Fields
   readonly notices: readonly Notice[]
+  /** The settings that the text leaves to a Helm chart. */
+  readonly assumed?: readonly string[]
   /** Returns the strings that lead to the autoscaler in the text. */
   readonly locate: () => readonly string[]
 }
@@ -110,16 +112,17 @@ export async function readHpa(text: string, wanted?: string): Promise<ImportResu
   const result = hpaToSettings(parsed.spec, readWorkload(object, target, workload), parsed.plan)
   const podRequests = classifyRequests(object, parsed.spec, target)
   if (podRequests) result.put('podRequests', podRequests)
-  const startUp = readReadinessDelay(target)
+  const startUp = readReadinessWait(fieldOf(target, 'spec', 'template'))
   const isSlow = startUp > (importWorld.surroundings.startUp ?? 0)
   if (isSlow) result.put('startUp', startUp)
   if (startsInTurn(object, target))
     result.block(['startUp'], 'A StatefulSet starts its pods one at a time, but the lab starts all new pods at once.')
+  const assumed = [...(chosen.taken.assumed ?? []), ...(isSlow ? ['startUp'] : [])]
   const all = [chosen.notices, describeFailures(errors), parsed.notices, notices, workload.notices, result.notices]
   return (
     result.failure ?? {
       set: result.set,
-      ...(isSlow && { assumed: ['startUp'] }),
+      ...(assumed.length > 0 && { assumed }),
       ...chosen.choice,
       ...reportNotices(all.flat()),
     }
@@ -142,8 +145,12 @@ function findWorkload(scaler: Fields, objects: readonly Fields[]): Fields | unde
   )
 }
 
-const containersOf = (workload: Fields | undefined): readonly unknown[] =>
-  itemsOf(fieldOf(workload && podSpecOf(workload), 'containers'))
+/** The containers whose requests an HPA adds up. They include native sidecars (`calculatePodRequests`). */
+function containersOf(workload: Fields | undefined): readonly unknown[] {
+  const pod = workload && podSpecOf(workload)
+  const sidecars = itemsOf(fieldOf(pod, 'initContainers')).filter((item) => fieldOf(item, 'restartPolicy') === 'Always')
+  return [...itemsOf(fieldOf(pod, 'containers')), ...sidecars]
+}
 
 /** Returns the key that gives a container's request. Kubernetes defaults a missing request to the limit. */
 const findRequest = (container: unknown, resource: string): string | undefined =>
@@ -169,15 +176,6 @@ function classifyRequests(scaler: Fields, { metrics }: HpaSpec, workload: Fields
 const startsInTurn = (scaler: Fields, workload: Fields | undefined): boolean =>
   fieldOf(scaler, 'spec', 'scaleTargetRef', 'kind') === 'StatefulSet' &&
   fieldOf(workload, 'spec', 'podManagementPolicy') !== 'Parallel'
-
-/** The least time until a new pod is ready: the longest initial delay of its readiness and startup probes. */
-const readReadinessDelay = (workload: Fields | undefined): Millis =>
-  containersOf(workload)
-    .flatMap((container) => ['readinessProbe', 'startupProbe'].map((probe) => fieldOf(container, probe)))
-    .reduce<Millis>(
-      (most, probe) => Math.max(most, 1000 * Number(scalarText(fieldOf(probe, 'initialDelaySeconds'))) || 0),
-      0,
-    )
 
 /** Reads the replica count and resource requests from the target workload. */
 function readWorkload(scaler: Fields, workload: Fields | undefined, manifest: ManifestReader): WorkloadInfo {
