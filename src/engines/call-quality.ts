@@ -23,7 +23,7 @@ export function opinionScore(wait: Millis, lost: number, { exp, log }: Maths): n
 }
 
 /** Calls degrade above the first delay and recover at or below the second. The hysteresis prevents flapping. */
-const DEGRADED_DELAY: Millis = 150
+export const DEGRADED_DELAY: Millis = 150
 export const RECOVERED_DELAY: Millis = 20
 
 /** Voice call quality over the last second. */

@@ -122,7 +122,7 @@ test('the action behind most of the harm gets its response and its own end, alth
 
 test('a cluster in which no side can elect a leader is said to be stuck', async () => {
   expect(await textOf('#/split-brain/play?acts=6800:part;8300:crash&at=23500')).toContain(
-    'No side has the 3 running nodes',
+    'no side can elect another leader',
   )
 })
 

@@ -83,7 +83,7 @@ test('split brain explains two leaders with the quorum of the present', async ()
     { at: 8100, set: { votesNeeded: 2, copiesNeeded: 2 } },
   ]
   const { text, causalActs } = await ask('split-brain', 12_050, acts)
-  expect(text).toContain('it reaches 2 nodes, and a commit needs 2.')
+  expect(text).toContain('2 nodes can store its writes, and a commit needs 2.')
   expect(causalActs).toContain(1)
 })
 

@@ -249,7 +249,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'split-brain',
     'play?seed=8716&acts=3300:crash;7900:writeRate=114&at=13400',
-    { caption: /^C \*\*waits for its disk/, why: /which stalled [^.]*C/ },
+    { caption: /^C \*\*waits for its disk/, why: /which blocked [^.]*C/ },
   ],
   [
     'backpressure',

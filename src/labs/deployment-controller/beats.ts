@@ -11,7 +11,7 @@ import { isRouted } from '../../engines/rollout/rollout.ts'
 import { describeRollbackCause, readRollbackCause } from './captions/causes.ts'
 import { findOverloadedVersion, overloaded, type ReleaseStatus, staleEndpoints } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { countEndpoints, getTrafficShare, type ReleaseWorld } from './model/world.ts'
+import { countEndpoints, getTrafficShare, isHealthyRelease, type ReleaseWorld, trueErrorRate } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, ReleaseWorld>
@@ -24,21 +24,36 @@ const RECOVERY_WINDOW: Millis = 10_000
 
 const countHurt = ({ before, world }: Run): number => world.calls.hurt - before.calls.hurt
 const shareOf = ({ world }: Run): number => getTrafficShare(world, 2)
-const isFaulty = (run: Run): boolean => run.params.newErrors > run.params.oldErrors
+const errorRateOf = (run: Run): number => trueErrorRate(run.world, run.params, 2, run.now)
+const isFaulty = (run: Run): boolean => errorRateOf(run) > run.params.oldErrors
+const isHealthy = (run: Run): boolean => isHealthyRelease(run.world, run.params, run.now)
+
+/** Whether version 2 has returned errors in this release that a check would not put down to the background. */
+const hasErred = ({ params: { limit, oldErrors }, world: { failures, release } }: Run): boolean =>
+  failures[2].erredAt >= release.at && failures[2].errorRate > Math.min(limit, oldErrors)
+
+/** Whether nothing but the requests that its pods rejected can have failed this release's checks. */
+const isRolledBackByOverload = (run: Run): boolean =>
+  readRollbackCause(run).cause === 'checks' &&
+  run.params.countsRejections &&
+  run.world.failedChecks.every((outcome) => outcome === 'bad') &&
+  run.world.failures[2].rejectedAt >= run.world.release.at &&
+  isHealthy(run) &&
+  !hasErred(run)
 
 const ROLLBACKS = [machine.fails, machine.failsLate, machine.errs, machine.timesOut] as const
 
 /** The rollback of a version that is only overloaded is another story than that of a faulty one. */
 const onRollback = (isOverloaded: boolean) =>
   onEvent(ROLLBACKS, { key: 'rolledBack', role: 'response' }, (_, run) => {
-    if (Boolean(findOverloadedVersion(run) && !isFaulty(run)) !== isOverloaded) return false
+    if (isRolledBackByOverload(run) !== isOverloaded) return false
     const rollback = `The new version is **rolled back**, because ${describeRollbackCause(readRollbackCause(run))}.`
     if (isOverloaded)
       return {
         title: 'Overload got a healthy release rolled back.',
-        text: `${rollback} It is only overloaded, and a rollback adds no capacity.`,
+        text: `${rollback} It was only overloaded, and a rollback adds no capacity.`,
       }
-    const isFixed = !isFaulty(run) && readRollbackCause(run).cause === 'checks'
+    const isFixed = isHealthy(run) && readRollbackCause(run).cause === 'checks'
     const effect = isFixed
       ? 'It is not faulty now, but failed checks still count.'
       : 'Traffic returns to the old version.'
@@ -53,7 +68,8 @@ function withLosses(run: Run, { title, text, object = 'traffic' }: Wording, name
   const failed = run.world.calls.failed - run.before.calls.failed
   const refused = run.world.calls.refused - run.before.calls.refused
   const total = describeTotal(run, failed + refused, 'requests', 'failed')
-  const isOverload = !namesOverload && refused > failed && findOverloadedVersion(run) !== undefined
+  const overCapacity = refused - (run.world.calls.badGateway - run.before.calls.badGateway)
+  const isOverload = !namesOverload && 2 * overCapacity > failed + refused && findOverloadedVersion(run) !== undefined
   const losses = isOverload ? `${total.slice(0, -1)}, mostly for lack of capacity.` : total
   return { title, text: `${text} ${losses}`, briefText: `${title} ${losses}`, object }
 }
@@ -102,7 +118,7 @@ const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseStatus> = {
         ? {
             title: 'Version 2 is still faulty.',
             text:
-              run.params.newErrors < run.params.limit
+              isFaulty(run) && errorRateOf(run) < run.params.limit
                 ? 'Version 2 is **still faulty**, but its error rate is within the limit, so checks can pass.'
                 : 'Version 2 is **still faulty**, and the pipeline releases it again after each rollback.',
             object: 'version2',
@@ -122,7 +138,7 @@ const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseStatus> = {
   stalled: (data, run) =>
     withLosses(run, {
       title: 'The release is stalled.',
-      text: `The release is **stalled**, and gets ${describeShare(data)}. Nothing rolls it back automatically.`,
+      text: `The release is **stalled**, and gets ${describeShare(data)}. That alone does not roll it back.`,
       object: 'controller',
     }),
   paused: (data, run) =>
@@ -171,7 +187,8 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
       onEvent(
         [machine.completes],
         { role: 'harm', object: 'traffic' },
-        (_, run) =>
+        ({ version }, run) =>
+          version === 2 &&
           isFaulty(run) && {
             title: 'A faulty version was promoted.',
             text:
@@ -188,7 +205,7 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
           isFaulty(run) &&
           countHurt(run) > 0 &&
           shareOf(run) > 0 &&
-          run.world.calls.failed > run.before.calls.failed && {
+          run.world.failures[2].erredAt > run.start && {
             title: 'Users got errors.',
             text:
               `Version 2 gets ${formatPercent(shareOf(run))} of the traffic, and **returns errors** ` +
@@ -213,7 +230,7 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
       })),
       onEvent([machine.stalls], { role: 'harm' }, () => ({
         title: 'The release stalled.',
-        text: 'No new pod became ready in time, so the release is **stalled**. It is not rolled back automatically.',
+        text: 'No new pod became ready in time, so the release is **stalled**. That alone does not roll it back.',
       })),
       onEvent([judge.bad], { role: 'response', object: 'checks', row: 'signal' }, ({ answers, failed }) => ({
         title: 'A check of the new version failed.',
@@ -233,7 +250,7 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
       onEvent([machine.retries], { role: 'response', isDetail: true }, (_, run) => ({
         title: 'Version 2 was released again.',
         text:
-          `Version 2 is **released again**${isFaulty(run) ? ', although it is still faulty' : ''}, ` +
+          `Version 2 is **released again**${isFaulty(run) ? ', although it is faulty' : ''}, ` +
           'and its rollout starts over.',
       })),
     ],

@@ -21,13 +21,16 @@ const { onCaption, onEvent, onState } = createBeatRules<typeof params, FeedbackW
 /** A change of capacity by this share is told. */
 const NOTABLE_CHANGE = 0.1
 
+/** A lower error rate cannot account for most requests failing. */
+const MAJOR_ERROR_RATE = 0.25
+
 const isPaused = ({ now, world }: Run): boolean => now < world.resumeAt
 
 function explainCollapse(run: Run): string {
   if (isPaused(run)) return ' The service is paused, so it sends no responses.'
   return backlogSeconds(run.world) * 1000 > run.params.timeout
     ? ' The queue is so long that clients give up before the service reaches their request.'
-    : run.params.errors > 0
+    : run.params.errors >= MAJOR_ERROR_RATE
       ? ` The service returns errors for ${formatPercent(run.params.errors)} of attempts.`
       : ''
 }
@@ -59,9 +62,10 @@ function tellLoad({ capacity, excess }: Load, run: Run): Wording {
         : 'Users make **more requests than the service can handle**, even without retries.',
     )
   const work = backlogSeconds(run.world) * 1000
-  return Math.round(work / 100) > 0
-    ? withLosses(run, 'The service is behind.', `The **queue** holds ${formatRoundedDuration(work)} of work.`)
-    : withLosses(run, 'The queue is short.', 'The queue is **short**, but many recent requests did not succeed.')
+  if (Math.round(work / 100) > 0)
+    return withLosses(run, 'The service is behind.', `The **queue** holds ${formatRoundedDuration(work)} of work.`)
+  const failures = run.world.state === 'collapsed' ? ', but most recent requests did not succeed' : ''
+  return withLosses(run, 'The queue is short.', `The queue is **short**${failures}.`)
 }
 
 const outcomes: Outcomes<typeof params, FeedbackWorld, FeedbackStatus> = {
@@ -69,7 +73,7 @@ const outcomes: Outcomes<typeof params, FeedbackWorld, FeedbackStatus> = {
     run.before.state === 'collapsed'
       ? {
           title: 'The outage has ended.',
-          text: '**The outage has ended.** The queue is short again, so the service responds in time.',
+          text: '**The outage has ended.** The queue is short, so the service responds in time.',
         }
       : withLosses(run, 'The service responds in time.', 'The queue is short, so the service **responds in time**.'),
   paused: (_, run) =>
@@ -133,10 +137,11 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
         title: 'Clients retried.',
         text: 'An attempt failed or took too long, so its client **retries**. Each retry is more work for the same service.',
       })),
-      onEvent([call.holds], { role: 'response', object: 'clients' }, () => ({
+      onEvent([call.holds], { role: 'response', object: 'clients' }, (_, { params: { late } }) => ({
         title: 'Clients held back.',
         text:
-          'Recent attempts failed or were slow, so clients **throttle** themselves: ' +
+          (late === 'limit' ? 'Too many requests await a response' : 'Too few recent requests succeeded') +
+          ', so clients **throttle** themselves: ' +
           'they drop some requests unsent. That takes load off the service.',
       })),
       onCaption(

@@ -59,7 +59,7 @@ function describeLoad({ attempts, capacity, excess }: Load): string {
 }
 
 const strained = defineCaption('strained', 'caution', (load: Load & { readonly hasBacklog: boolean }) =>
-  load.hasBacklog ? `Requests wait in the queue. ${describeLoad(load)}` : 'The queue has **drained**.',
+  load.hasBacklog ? `Requests wait in the queue. ${describeLoad(load)}` : 'The queue is **empty**.',
 )
 
 /**
@@ -67,11 +67,16 @@ const strained = defineCaption('strained', 'caution', (load: Load & { readonly h
  * fits, the states change too quickly to read, so that sentence is in the past tense.
  */
 export const collapsed = inPast(
-  defineCaption('collapsed', 'failed', (load: Load & { readonly retriesAll: boolean; readonly isStarved: boolean }) => {
-    const harm = load.retriesAll ? 'Attempts timed out and were retried' : 'Most recent requests did not succeed'
-    if (load.isStarved) return `${harm}. The queue is empty, but clients still **throttle** most requests.`
-    return load.excess ? `${harm}. ${describeLoad(load)}` : `${harm}, but the queue **began to drain**.`
-  }),
+  defineCaption(
+    'collapsed',
+    'failed',
+    (load: Load & Readonly<Record<'retriesAll' | 'isStarved' | 'hadQueue', boolean>>) => {
+      const harm = load.retriesAll ? 'Attempts timed out and were retried' : 'Most recent requests did not succeed'
+      if (load.isStarved) return `${harm}. The queue is empty, but clients still **throttle** most requests.`
+      if (load.excess) return `${harm}. ${describeLoad(load)}`
+      return `${harm}, ${load.hadQueue ? 'but the queue **began to drain**' : 'although the queue was **short**'}.`
+    },
+  ),
   (load) => !load.isStarved && !load.excess,
 )
 
@@ -113,7 +118,7 @@ export function status(run: FeedbackRunState): FeedbackStatus {
     return strained({ ...load, hasBacklog: backlogSeconds(world) > 0 }, latest(health.strains, health.recovers))
   const retriesAll = isRecent(last(call.expires)) && !isRecent(last(call.leaves)) && !isRecent(last(call.holds))
   const caption = collapsed(
-    { ...load, retriesAll, isStarved: isStarved(world) },
+    { ...load, retriesAll, isStarved: isStarved(world), hadQueue: isOverloaded },
     latest(call.leaves, call.holds, health.collapses),
   )
   // The queue can empty and refill within a second. Keep one variant, so that the caption does not flicker between
@@ -187,12 +192,12 @@ const formatBacklog = ({ world }: FeedbackRunState): string => `${formatWork(bac
 /** Compares the queue with the limits that fail an attempt. */
 function describeQueue(run: FeedbackRunState): string {
   const { now, world } = run
-  const { room, timeout } = run.params
+  const { late, room, timeout } = run.params
   const queue = `The queue holds ${formatBacklog(run)}`
   if (backlogSeconds(world) * 1000 > timeout)
     return `${queue}, but clients wait only ${formatDuration(timeout)}, so the service works on requests that have timed out.`
   if (isRecentFailure(now - run.last(call.holds)))
-    return `${queue}, and clients throttle requests because recent ones failed.`
+    return `${queue}, and clients throttle requests ${late === 'limit' ? 'above their concurrency limit' : 'because recent ones failed'}.`
   return isRecentFailure(now - world.rejectedAt)
     ? `${queue}, and rejects attempts beyond its capacity of ${formatNumber(room)}.`
     : `${queue}, and clients wait up to ${formatDuration(timeout)}.`

@@ -9,7 +9,7 @@ import {
 } from '../../contract/beats.ts'
 import type { Numbers } from '../../contract/run-state.ts'
 import type { LeaseFallback } from '../../engines/leasing-budget.ts'
-import { type BudgetStatus, formatRequestRate, perSecond } from './captions.ts'
+import { type BudgetStatus, formatRequestRate, perSecond, roundRate } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type BudgetWorld, CELL_COUNT, cellArrivalRate } from './model/index.ts'
 import { countMessages } from './model/messages.ts'
@@ -51,7 +51,16 @@ const tellServing = (run: Run, decision: string): Wording =>
     text: `${decision}, at ${formatCount(countMessages(run.params, run.params.way), 'messages')}/s.`,
   })
 
-const tellRejections = (run: Run, detail: string, lead = 'The budget covers the total demand, but'): Wording =>
+const JUST_REJECTED = 'Requests were just rejected.'
+/** A cell's saved tokens can cover the shortfall for a while, so this claims no rejection. */
+const QUOTA_SHORT = 'A quota is below the demand.'
+
+const tellShortage = (
+  run: Run,
+  title: string,
+  detail: string,
+  lead = 'The budget covers the total demand, but',
+): Wording =>
   withLosses(
     run,
     exceedsBudget(run)
@@ -60,7 +69,7 @@ const tellRejections = (run: Run, detail: string, lead = 'The budget covers the 
           text: 'Together, the cells want **more than the database’s budget**.',
           object: 'database',
         }
-      : { title: 'Requests were just rejected.', text: `${lead} ${detail}.` },
+      : { title, text: `${lead} ${detail}.` },
   )
 
 const tellLeases = (
@@ -89,16 +98,24 @@ const tellLeases = (
 const outcomes: Outcomes<typeof params, BudgetWorld, BudgetStatus> = {
   leased: ({ hotspot, isShort }, run) =>
     isShort
-      ? tellRejections(run, `the quota of cell ${hotspot} is **below its demand**`)
+      ? tellShortage(run, QUOTA_SHORT, `the quota of cell ${hotspot} is **below its demand**`)
       : tellServing(run, '**Each cell admits its own requests** within its quota'),
   staticQuota: ({ fits }, run) =>
-    fits ? withLosses(run, SERVING_WORDING) : tellRejections(run, 'the hotspot **exceeds its static quota**'),
+    fits
+      ? withLosses(run, SERVING_WORDING)
+      : tellShortage(run, QUOTA_SHORT, 'the hotspot **exceeds its static quota**'),
   central: (_, run) => tellServing(run, '**The parent admits each request**'),
   rejecting: ({ cell }, run) =>
-    tellRejections(run, `cell ${cell} **rejected requests** moments ago`, 'Each cell enforces its own quota, so'),
-  rejectedCentrally: ({ reached }, run) =>
-    tellRejections(
+    tellShortage(
       run,
+      JUST_REJECTED,
+      `cell ${cell} **rejected requests** moments ago`,
+      'Each cell enforces its own quota, so',
+    ),
+  rejectedCentrally: ({ reached }, run) =>
+    tellShortage(
+      run,
+      JUST_REJECTED,
       reached ? 'the parent **rejected a burst** moments ago' : '**lost checks** caused rejections moments ago',
     ),
   unchecked: (_, run) =>
@@ -191,8 +208,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
         ({ cell, limit }, run) =>
           isLeasing(run) &&
           run.world.states[cell - 1] !== 'alone' &&
-          demandOf(run, cell) > limit && {
-            title: 'A cell outgrew its quota.',
+          roundRate(demandOf(run, cell)) > roundRate(limit) && {
+            title: 'A cell’s demand exceeded its quota.',
             text:
               `Cell ${cell} gets ${formatRequestRate(demandOf(run, cell))}, ` +
               `but its quota of the database is ${perSecond(limit)}. It **rejects** the excess.`,

@@ -21,15 +21,17 @@ type BudgetAccount = Reasoning<typeof params>
 const { budget, call, lease, report } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, BudgetWorld, BudgetEvent>()
 
-export const perSecond = (rate: number): string => formatNumber(Math.round(rate))
+/** A low rate keeps a decimal, or a demand could seem to equal the quota that it exceeds. */
+export const roundRate = (rate: number): number => (rate < 10 ? Math.round(10 * rate) / 10 : Math.round(rate))
+export const perSecond = (rate: number): string => formatNumber(roundRate(rate))
 
 /** `1 request per second` */
-export const formatRequestRate = (rate: number): string => `${formatCount(Math.round(rate), 'requests')} per second`
+export const formatRequestRate = (rate: number): string => `${formatCount(roundRate(rate), 'requests')} per second`
 
 type Load = Numbers<'hotspot' | 'demand'> & { readonly isEven: boolean }
 
 const describeLoad = ({ hotspot, demand, isEven }: Load, verb = 'gets'): string =>
-  `${isEven ? 'Each cell' : `Hotspot cell ${hotspot}`} ${verb} **${formatCount(Math.round(demand), 'requests')}/s**.`
+  `${isEven ? 'Each cell' : `Hotspot cell ${hotspot}`} ${verb} **${formatCount(roundRate(demand), 'requests')}/s**.`
 
 const staticQuota = defineCaption(
   'staticQuota',

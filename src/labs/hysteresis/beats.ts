@@ -25,7 +25,7 @@ const onSwitch = (turnsOn: boolean, isRight: boolean) =>
         (isNeeded === turnsOn) === isRight && {
           title: `The spare pool turned ${state}${isRight ? '' : ' by mistake'}.`,
           text:
-            `A ${isRight ? '' : 'misleading '}reading of ` +
+            `A ${isRight ? '' : 'misleading '}${run.world.rule.averaged > 1 ? 'mean ' : ''}reading of ` +
             `${percent(utilization)} was ${percent(utilization) === percent(limit) ? 'just ' : ''}` +
             `${side} threshold of ${percent(limit)}, ` +
             `so the spare pool **turned ${state}**. ` +
@@ -115,6 +115,7 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
           return (
             low < read &&
             read < high &&
+            run.world.result === 'unchanged' &&
             run.world.single.switch.on !== isOn(run) && {
               title: 'The switch held its state.',
               text:

@@ -43,7 +43,9 @@ const pool = defineResponse(
   ({ isOn, isNeeded }) => selectTone({ failed: isNeeded && !isOn, caution: isOn && !isNeeded }),
   (data: PoolData) => {
     const { changes: count, isOn, isNeeded, isPending, wasMisled } = data
-    const crossing = wasMisled ? 'a misleading reading crossed its threshold' : 'its threshold has not been crossed yet'
+    const crossing = wasMisled
+      ? 'a misleading reading crossed its threshold'
+      : 'the latest reading did not cross its threshold'
     const why = isPending ? 'the change is still pending' : crossing
     const state = `${isOn ? 'on' : 'off'} ${isOn === isNeeded ? 'and' : 'but'} ${isNeeded ? 'needed' : 'not needed'}`
     if (isOn !== isNeeded) return `The spare pool is **${state}**: ${why}.`

@@ -26,7 +26,8 @@ const neededBy = (run: Run): number => requiredInstances(run.params, run.now)
 const unlessBlind = (run: Run, wording: Wording): Wording | false => !run.params.blind && wording
 
 /** Whether the controller has repeated a correction, and still acts on old metrics without compensating for them. */
-const isLate = (run: Run): boolean => hasRepeated(run) && run.world.acted.age > 0 && run.params.cure !== 'remembers'
+const isLate = (run: Run): boolean =>
+  hasRepeated(run) && run.world.acted.age > 0 && run.params.rule !== 'hand' && run.params.cure !== 'remembers'
 
 /** Whether the load needs more instances than the maximum, at which the count has stopped. */
 const isCapped = (run: Run): boolean => run.world.ready >= run.params.most && neededBy(run) > run.params.most
@@ -41,8 +42,15 @@ function describeNextStep(run: Run): string {
     : 'Its metrics are delayed, so it will see the effect late.'
 }
 
-const tellRepeat = (run: Run): string =>
-  `Old metrics hid its corrections, so the controller ${run.world.ready < neededBy(run) ? 'removed' : 'added'} too many. `
+/** Blames the delay for an overshoot, if the controller's own latest correction went that way. */
+function tellRepeat(run: Run): string {
+  const { order, rule } = run.world.acted
+  if (!isLate(run) || order * (run.world.ready - neededBy(run)) <= 0) return ''
+  // An integral term overshoots even without a delay.
+  return rule === 'sum' || rule === 'trend'
+    ? `Old metrics and the integral term made the controller ${order < 0 ? 'remove' : 'add'} too many. `
+    : `Old metrics hid its corrections, so the controller ${order < 0 ? 'removed' : 'added'} too many. `
+}
 
 const describeLosses = (run: Run): string =>
   describeTotal(run, Math.round(run.world.refused - run.before.refused), 'requests', 'been rejected')
@@ -137,7 +145,7 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
           unlessBlind(run, {
             title: 'The count went past its target.',
             text:
-              `${isLate(run) ? tellRepeat(run) : ''}The ` +
+              `${tellRepeat(run)}The ` +
               'count is now **past the target**: ' +
               `${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
           }),

@@ -17,10 +17,10 @@ const fleetOf = (run: Run) => run.world.fleets[selectedStrategy(run.params)]!
 const isInSync = (run: Run, agent: number): boolean => fleetOf(run).workers[agent] === run.world.desired.workers
 
 const lossEffects = {
-  push: 'Push sends each command only once, so nothing makes up for it.',
+  push: 'Push sends each command only once, so only a later change can make up for it.',
   ack: 'The controller gets no acknowledgement for that command.',
-  pull: 'That agent learns nothing until its next poll.',
-  watch: 'That agent is out of date until the message is sent again.',
+  pull: 'That agent must wait for a later poll.',
+  watch: 'That agent hears nothing new until the message is sent again.',
 } as const
 
 const conclude = (title: string, { agents, right }: Numbers<'agents' | 'right'>): Wording => ({
@@ -31,6 +31,11 @@ const conclude = (title: string, { agents, right }: Numbers<'agents' | 'right'>)
 })
 
 const CUT_OFF = 'Some agents are still cut off.'
+const RETRANSMITTING = 'A lost message has yet to be sent again.'
+
+/** A retransmission can be due long after the loss has ended, and no resync can replace it. */
+const awaitsRetransmission = ({ params: { way }, world }: Run): boolean =>
+  way === 'watch' && world.lossesInRow.some((count) => count > 0)
 
 const outcomes: Outcomes<typeof params, FleetWorld, FleetStatus> = {
   controllerDown: (fleet) => conclude('The controller is still down.', fleet),
@@ -46,9 +51,18 @@ const outcomes: Outcomes<typeof params, FleetWorld, FleetStatus> = {
       now <= world.changeArrivesAt ? 'Workers keep dying, and a change is still on its way.' : 'Workers keep dying.',
       fleet,
     ),
-  drifting: (fleet) => conclude('Nothing detects the agents that run the wrong number.', fleet),
-  repairing: (fleet) =>
-    conclude(`Some agents wait for the next ${fleet.way === 'ack' ? 'retry' : 'reconciliation'}.`, fleet),
+  drifting: (fleet, run) =>
+    conclude(
+      awaitsRetransmission(run) ? RETRANSMITTING : 'Nothing detects the agents that run the wrong number.',
+      fleet,
+    ),
+  repairing: (fleet, run) =>
+    conclude(
+      awaitsRetransmission(run)
+        ? RETRANSMITTING
+        : `Some agents wait for the next ${fleet.way === 'ack' ? 'retry' : 'reconciliation'}.`,
+      fleet,
+    ),
   delivering: (fleet, { params: { way }, start, world }) => {
     if (world.partitioned) return conclude(CUT_OFF, fleet)
     if (fleet.isLagging) return conclude('Changes take long to reach the agents.', fleet)
@@ -117,20 +131,20 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
       onEvent(
         [push.workerDies],
         { key: 'behind', role: 'harm' },
-        (_, run) =>
-          fleetOf(run).drifted.includes(1) && {
+        ({ agent }, run) =>
+          fleetOf(run).workers[agent]! < run.world.desired.workers && {
             title: 'An agent drifted.',
             text:
               'A worker died, so its agent runs too few. This is **drift**. ' +
               (run.params.way === 'push' || run.params.way === 'ack'
                 ? 'Push never checks, so only a new command can correct it.'
-                : 'The desired state has not changed, so no message announces it.'),
+                : 'A death does not change the desired state, so no message announces it.'),
           },
       ),
       onEvent([watch.repairs], { after: 'behind', role: 'response' }, ({ agent }, run) => {
         if (run.params.way !== 'watch') return false
         // The same arrow stands for a retransmission, which has yet to arrive.
-        if (run.last(reconcile.differs) !== run.now)
+        if (run.latest(reconcile.differs)?.event !== run.latest(watch.repairs)!.event)
           return {
             title: 'A lost message was sent again.',
             text: 'The connection **sends a lost message again**. Its agent hears nothing new until it arrives.',
@@ -169,15 +183,14 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
           },
       ),
       ...losses.map(([part], strategy) =>
-        onEvent(
-          [part],
-          { key: 'behind', role: 'harm', object: 'delivery' },
-          (_, run) =>
-            selectedStrategy(run.params) === strategy && {
-              title: 'A message was lost.',
-              text: `A message between the controller and an agent **did not arrive**. ${lossEffects[run.params.way]}`,
-            },
-        ),
+        onEvent([part], { key: 'behind', role: 'harm', object: 'delivery' }, ({ agent }, run) => {
+          if (selectedStrategy(run.params) !== strategy) return false
+          const [title, loss] =
+            run.world.setbacks[strategy]![agent] === 'down'
+              ? ['A poll got no response.', 'A poll got **no response**, because the controller is down.']
+              : ['A message was lost.', 'A message between the controller and an agent **did not arrive**.']
+          return { title, text: `${loss} ${lossEffects[run.params.way]}` }
+        }),
       ),
       onEvent(
         [watch.resumes, watch.listed],
@@ -185,7 +198,7 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
         (_, run) =>
           run.params.way === 'watch' && {
             title: 'An agent reconnected.',
-            text: 'The controller can be reached again. An agent **reconnected**, and is sent whatever it missed.',
+            text: 'An agent **reconnected** to the controller, which sends it whatever it missed.',
           },
       ),
       onState(
@@ -205,8 +218,8 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
           fleetOf(run).outOfSync > 0 && {
             title: 'A change went undelivered.',
             text:
-              'The desired number of workers changed while the controller was down. ' +
-              '**No agent hears of it**, so all keep their old number.',
+              'The desired number of workers changed while the controller was down, ' +
+              'so **no agent hears of it** for now.',
           },
       ),
       onEvent(
@@ -214,10 +227,10 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
         { key: 'broken', role: 'harm', object: 'delivery' },
         (_, run) =>
           run.params.way === 'watch' && {
-            title: 'The agents lost their connection.',
+            title: 'Agents lost their connection.',
             text:
-              'The connections on which agents **watch** for changes broke. ' +
-              'They keep their workers running, and try to reconnect after random delays.',
+              'Connections on which agents **watch** for changes broke. ' +
+              'Those agents keep their workers running, and try to reconnect after random delays.',
           },
       ),
       onEvent(

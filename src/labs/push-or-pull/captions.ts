@@ -101,7 +101,7 @@ const repairing = inPast(
     const remedy = fleet.way === 'ack' ? 'retry' : 'reconciliation'
     return fleet.isBrief
       ? `Agents **fell behind**, and had to wait for a ${remedy}.`
-      : `${describeFleet(fleet)} The others wait for the next ${remedy}.`
+      : `${describeFleet(fleet)} Others wait for the next ${remedy}.`
   }),
   ({ isBrief }) => isBrief,
 )
@@ -134,7 +134,7 @@ export function status(run: FleetRunState): FleetStatus {
   const { latest, now, params: values, world } = run
   const strategy = selectedStrategy(values)
   const { way } = values
-  const { drifted, outOfSync } = world.fleets[strategy]!
+  const { drifted, outOfSync, workers } = world.fleets[strategy]!
   const agents = world.unacked.length
   const fleet = { right: agents - outOfSync, agents, desired: world.desired.workers, way }
   const loss = latest(...losses[strategy]!)
@@ -163,7 +163,7 @@ export function status(run: FleetRunState): FleetStatus {
   // A restart records no part of its own, but makes the agent poll.
   const cause = listSetbacks(run).every((each) => each === 'restart') ? asStandIn(latest(messages.asks)) : missed
   const reconciles = way === 'pull' || (way === 'watch' && values.resyncEvery > 0)
-  const retries = way === 'ack' && world.unacked.some((bits) => bits !== 0)
+  const retries = way === 'ack' && world.unacked.some((bits, agent) => bits !== 0 && workers[agent] !== fleet.desired)
   const wait = { push: 0, ack: values.retryEvery, pull: values.pullEvery, watch: values.resyncEvery }[way]
   return reconciles || retries ? repairing({ ...fleet, isBrief: wait <= BRIEF_WAIT }, cause) : drifting(fleet, cause)
 }

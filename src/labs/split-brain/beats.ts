@@ -41,22 +41,27 @@ const nameLeader = (leader: string | undefined): string => (leader ? `${leader} 
 const canElect = ({ params: { votesNeeded }, world }: Run): boolean =>
   world.nodes.some((node) => countReachable(world, node) >= votesNeeded)
 
-/** Tells why nothing can be written, or else the graver fact that no election can end that. */
-const tellStandstill = (run: Run, title: string, text: string): Wording =>
-  tell(
-    run,
-    title,
-    canElect(run)
-      ? text
-      : `No side has the ${run.params.votesNeeded} running nodes for a **quorum**, so none can elect a leader.`,
-  )
+const countAllFailed = ({ reads, writes }: Run['world']): number =>
+  writes.refused + writes.unanswered + reads.refused + reads.unanswered
+
+/** Tells how the request that has just failed did so. */
+function describeFailure({ latest, world }: Run): string {
+  const { event, part, values } = latest(request.unanswered, request.refused)!
+  if (part === request.unanswered) return '**timed out**: no confirmation came from a leader in time'
+  if (latest(decision.fences)?.event === event)
+    return 'was **rejected** by the storage, which had already seen a newer leader'
+  const obstacle = world.nodes[values.node]!.role === 'down' ? 'its node was down' : 'no leader could take it'
+  return `was **rejected**, because ${obstacle}`
+}
 
 const outcomes: Outcomes<typeof params, ClusterWorld, ClusterStatus> = {
   noLeader: (_, run) =>
-    tellStandstill(
+    tell(
       run,
       'There is no leader.',
-      'There is **no leader**, so nothing can be written until an election succeeds.',
+      canElect(run)
+        ? 'There is **no leader**, so nothing can be written until an election succeeds.'
+        : `No side has the ${run.params.votesNeeded} running nodes for a **quorum**, so none can elect a leader.`,
     ),
   stalled: ({ isSaturated, stalled: name }, run) =>
     tell(run, 'A leader is silent.', describeSilence(name, isSaturated)),
@@ -69,14 +74,15 @@ const outcomes: Outcomes<typeof params, ClusterWorld, ClusterStatus> = {
         )
       : {
           title: 'Two nodes lead.',
-          text: `${leader} is the newest leader, but ${rival} **can still commit** too. Those committed writes can be lost.`,
+          text: `${leader} is the newest leader, but ${rival} **can still commit**. Those committed writes can be lost.`,
         },
   noQuorum: ({ copiesNeeded, leader, reached }, run) =>
     reached < copiesNeeded
-      ? tellStandstill(
+      ? tell(
           run,
           'The leader cannot commit.',
-          `${leader} leads, but reaches **too few nodes** to commit a write.`,
+          `${leader} leads, but reaches **too few nodes** to commit` +
+            (canElect(run) ? ' a write.' : ', and no side can elect another leader.'),
         )
       : tell(run, 'The leader is isolated.', `${leader} leads, but has **lost contact** with the majority.`),
   partitioned: ({ leader }, run) =>
@@ -102,13 +108,15 @@ const outcomes: Outcomes<typeof params, ClusterWorld, ClusterStatus> = {
       'The cluster carries on.',
       `**${leader} leads** and reaches a quorum. ${firstDown} is down, so its clients are not served.`,
     ),
-  failing: ({ isSlow, leader, noun, outcome }, run) =>
-    tell(
+  failing({ isSlow, leader, outcome }, run) {
+    const isEarlier = countAllFailed(run.world) === countAllFailed(run.before)
+    return tell(
       run,
-      'Requests failed recently.',
+      isEarlier ? 'Requests failed earlier.' : 'Requests failed recently.',
       `${leader} is the only leader${isSlow ? ' and is slow' : ''}. ` +
-        `Some recent ${noun} **${outcome === 'refused' ? 'were rejected' : 'timed out'}**.`,
-    ),
+        `Some ${isEarlier ? 'earlier' : 'recent'} requests **${outcome === 'refused' ? 'were rejected' : 'timed out'}**.`,
+    )
+  },
   unsafe: ({ leader }, run) =>
     tell(
       run,
@@ -161,9 +169,9 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
       ),
       onEvent([roles.wins], { key: 'elected', role: 'response' }, ({ node, votes }, run) => {
         const old = findLeaders(run.world).find(({ id }) => id !== node)
-        const effect = old
-          ? `${nodeLetter(old.id)} has not heard of this, and thinks it still leads.`
-          : 'Writes now go through it.'
+        const canCommit = countReachable(run.world, run.world.nodes[node]!) >= run.params.copiesNeeded
+        const writes = canCommit ? 'Writes now go through it.' : 'But it reaches too few nodes to commit a write.'
+        const effect = old ? `${nodeLetter(old.id)} has not heard of this, and thinks it still leads.` : writes
         return {
           title: `${nodeLetter(node)} was elected leader.`,
           text: `${nodeLetter(node)} won ${votes} of ${run.params.nodes} votes, and is the **new leader**. ${effect}`,
@@ -221,10 +229,7 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
       })),
       onEvent([request.unanswered, request.refused], { role: 'harm' }, (_, run) => ({
         title: 'A request failed.',
-        text:
-          run.last(request.refused) === run.now
-            ? 'A client’s request was **rejected**, because its node was down or had no working leader.'
-            : 'A client’s request **timed out**: no confirmation came from a leader in time.',
+        text: `A client’s request ${describeFailure(run)}.`,
       })),
     ],
     outcomes,

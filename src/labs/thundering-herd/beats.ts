@@ -10,6 +10,7 @@ import {
 import type { Numbers } from '../../contract/run-state.ts'
 import { crashed, formatQueries, type HerdStatus, outdated } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import { MAX_CONCURRENT } from './model/reads.ts'
 import type { HerdWorld } from './model/world.ts'
 import type { params } from './params.ts'
 
@@ -19,6 +20,20 @@ const { entry, read, refresh } = partRegistry.parts
 const { onCaption, onEvent, onState } = createBeatRules<typeof params, HerdWorld>()
 
 const countFailed = ({ before, world }: Run): number => world.reads.failed - before.reads.failed
+
+function describeFailure({ start, world: { readers, timeout } }: Run): string {
+  if (timeout.at >= start)
+    return `A read **timed out**: it got no value from the cache or the database within ${formatDuration(timeout.after)}.`
+  return readers.used >= MAX_CONCURRENT
+    ? `A read was **rejected**, because ${formatCount(MAX_CONCURRENT, 'readers')} were already waiting for the value.`
+    : 'A read **failed**, because neither the cache nor a query had a value for it.'
+}
+
+/** Whether the shown value expired, and was not deleted, while a refresh that began before its expiry was running. */
+const isRefreshLate = ({ latest, last, now, world }: Run): boolean =>
+  latest(entry.renews, entry.stores, entry.drops, entry.dropsStale)?.part === entry.renews &&
+  world.cache.running[world.watched]! > 0 &&
+  last(read.queries) < now
 
 function describeLosses(run: Run): string {
   const waited = run.world.reads.waited - run.before.reads.waited
@@ -83,7 +98,7 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
       meaning: 'The database needs that long to compute a fresh value for the cache.',
       object: 'database',
     },
-    ttl: { meaning: 'A cached value expires after that long.', object: 'cache' },
+    ttl: { meaning: 'Each newly cached value expires after that long.', object: 'cache' },
   },
   mechanism: {
     object: 'cache',
@@ -97,7 +112,7 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
         (run) =>
           countFailed(run) > 0 && {
             title: 'A read failed.',
-            text: 'A read **failed**, because it got no value in time from either the cache or the database.',
+            text: describeFailure(run),
           },
       ),
       onState(
@@ -111,21 +126,26 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
               `${formatCount(run.params.cores, 'CPU cores')}, so each takes longer.`,
           },
       ),
-      onEvent([read.waits], { key: 'coalesced', role: 'response', object: 'waiting' }, (_, run) => ({
-        title: 'Readers shared a query.',
-        text:
-          run.params.scope === 'process'
-            ? 'A reader finds its server already querying the database, so it sends **no query of its own**. ' +
-              'That is called request coalescing.'
-            : 'Another reader holds the right to refresh the value, so this one sends **no query of its own**. ' +
-              'That spares the database.',
-      })),
+      onEvent(
+        [read.waits],
+        { key: 'coalesced', role: 'response', object: 'waiting' },
+        (_, { world: { cache, rules } }) =>
+          // A lock can outlive its refresher, and a blocked reader may fail instead of waiting.
+          cache.running.some((count) => count > 0) &&
+          rules.followers !== 'refused' && {
+            title: 'Readers shared a query.',
+            text:
+              rules.scope === 'process'
+                ? 'A reader finds its server already querying the database, so it sends **no query of its own**. ' +
+                  'That is called request coalescing.'
+                : 'Another reader holds the right to refresh the value, so this one sends **no query of its own**. ' +
+                  'That spares the database.',
+          },
+      ),
       onEvent([read.misses], { key: 'missed', role: 'harm', row: 'signal' }, (_, run) => ({
         title: 'Readers missed the cache.',
         text:
-          (run.last(entry.renews) > (run.last(entry.stores) || 0) &&
-          run.world.cache.running[run.world.watched]! > 0 &&
-          run.last(read.queries) < run.now
+          (isRefreshLate(run)
             ? 'The value expired before its early refresh finished'
             : 'The cache has no valid value') +
           ', ' +
@@ -147,15 +167,17 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
           run.follows('missed') && {
             title: 'The cache was refilled.',
             text:
-              `A query finished after ${formatDuration(Math.round(took))} and **refilled the cache**. ` +
-              'New readers get the value at once, until it expires again.',
+              `A query finished after ${formatDuration(Math.round(took))} and ` +
+              (run.world.cache.state.length > 1
+                ? '**refilled one entry** of the cache. Its readers get the value at once, until it expires again.'
+                : '**refilled the cache**. New readers get the value at once, until it expires again.'),
           },
       ),
       onEvent([refresh.repeats], { role: 'harm', object: 'database', row: 'response' }, (_, run) => ({
         title: 'The same query ran twice.',
         text:
           'Another reader started **the same query**, although one is enough. ' +
-          (run.params.scope === 'process'
+          (run.world.rules.scope === 'process'
             ? 'Readers share a query only if they are on the same server.'
             : 'That is needless work for the database.'),
       })),

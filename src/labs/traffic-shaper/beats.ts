@@ -1,5 +1,6 @@
 import { formatDuration, formatRoundedDuration } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { DEGRADED_DELAY, GOOD_MOS } from '../../engines/call-quality.ts'
 import { degraded, modemBacklog, type ShaperStatus, sharedQueue, starved, video } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { getClassifierField, type ShaperWorld } from './model/world.ts'
@@ -25,14 +26,16 @@ const isFooled = (run: Run): boolean => run.params.mislabelled !== 'none' && get
 const isContested = (run: Run): boolean => run.params.uploads > 0 || run.params.mislabelled !== 'none'
 const isDegraded = ({ world }: Run): boolean => world.calls.state !== 'good'
 
+/** Says which of the latest measurements makes the calls count as degraded. */
 function describeDamage(run: Run): string {
+  const { quality, wait } = run.world.calls
+  // A delay within the limit barely lowers the score, so only loss can have pushed it below the minimum.
+  if (quality < GOOD_MOS && wait <= DEGRADED_DELAY) return 'too many of their packets were lost'
   if (run.shows(modemBacklog)) return 'their packets wait in the modem, beyond the router’s control'
   if (run.shows(sharedQueue)) return 'their packets wait behind other traffic in one shared queue'
-  if (run.shows(degraded)?.isByLoss) return 'too many of their packets were lost'
-  const { wait } = run.world.calls
-  return wait >= 50 && run.params.lostOnWay === 0
-    ? `their packets waited up to ${formatDuration(Math.round(wait))}`
-    : 'too many of their packets were late or lost'
+  return Number.isNaN(wait)
+    ? 'their packets did not get through'
+    : `their packets waited up to ${formatDuration(Math.round(wait))}`
 }
 
 /** Tells how the calls have fared, and then the rest of the status. */
@@ -96,7 +99,8 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
             title: 'The router trusted the false label.',
             text:
               'The router sorts packets into queues by their label, ' +
-              'so the mislabelled traffic **joins the voice queue**. Real voice packets wait behind it.',
+              'so the mislabelled traffic **joins the voice queue**.' +
+              (run.params.calls > 0 && run.params.inside !== 'fqCodel' ? ' Real voice packets wait behind it.' : ''),
           },
       ),
       onState(

@@ -1,6 +1,7 @@
 import { capitalize, formatCount, pluralize } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import type { Numbers } from '../../contract/run-state.ts'
+import { isRunning } from '../../kits/replicas/nodes.ts'
 import type { ShopStatus } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { evaluateRun, type ShopWorld, selectedStrategy } from './model/world.ts'
@@ -26,6 +27,10 @@ function rise(run: Run, key: 'incorrect' | 'rejected'): number {
 
 const needsQuorum = (run: Run): boolean => run.params.shared === 'price' || selectedStrategy(run.params) === 'majority'
 const hasQuotas = (run: Run): boolean => selectedStrategy(run.params) === 'rights'
+
+/** Whether each side of the partition has an open shop. */
+const hasTwoSides = ({ world: { replicas, states } }: Run): boolean =>
+  new Set(states.flatMap((_, shop) => (isRunning(replicas, shop) ? replicas.network.side[shop] : []))).size > 1
 
 function describeStrategy(run: Run): string {
   if (needsQuorum(run)) return 'A shop serves a request only if enough shops, a **quorum**, take part.'
@@ -133,7 +138,8 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
       onState(
         { key: 'split', role: 'response', row: 'signal' },
         (run) =>
-          run.world.wasPartitioned && {
+          run.world.wasPartitioned &&
+          (needsQuorum(run) || hasTwoSides(run)) && {
             title: needsQuorum(run) ? 'Only a quorum may decide.' : 'Both sides carried on.',
             text:
               `${describeStrategy(run)} ` +
@@ -145,7 +151,8 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
       onEvent(
         [replica.lost],
         { key: 'lost', role: 'harm', row: 'signal' },
-        (_, run) =>
+        ({ peer }, run) =>
+          isRunning(run.world.replicas, peer - 1) &&
           run.params.loss > 0 &&
           !run.world.wasPartitioned &&
           !needsQuorum(run) && {

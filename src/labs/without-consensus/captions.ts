@@ -156,7 +156,7 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, ShopWorl
 
 /** Offers each fault that has stopped messages in this sale as a cause, the most frequent first, and then a setting. */
 function explain(
-  { world }: ShopRunState,
+  { params: { shared }, world }: ShopRunState,
   rule: string | undefined,
   setting?: Cause<typeof params>,
 ): Reasoning<typeof params> {
@@ -167,7 +167,7 @@ function explain(
     {
       count: loss,
       blames: [{ setting: 'loss', harmless: 0 }],
-      text: `The network lost ${formatCount(loss, 'messages')} during this sale.`,
+      text: `The network lost ${formatCount(loss, 'messages')}${shared === 'tickets' ? ' during this sale' : ''}.`,
     },
   ] as const
   return {

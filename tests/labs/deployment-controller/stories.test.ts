@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { readLinkTexts } from '../link-texts.ts'
+import { readToldText } from '../told-text.ts'
 
 test('a faulty version that is progressing after a rollback is said to be released again', async () => {
   const phases = new Set()
@@ -26,4 +27,24 @@ test('max unavailable is named when it leaves no pod ready', async () => {
   expect(outcome.text).toContain('no ready pod')
   expect(story).not.toContain('more requests than they can serve')
   expect(why).toContain('“Max unavailable” of 100% let the only old pod stop before the new one was ready.')
+})
+
+test('overload is blamed for a rollback that it caused', async () => {
+  const told = await readToldText('#/deployment-controller/play?acts=90000:arrivalRate=400&at=140000')
+  expect(told).toContain('It was only overloaded')
+})
+
+test('overload is not blamed alone if the version’s own errors failed a check', async () => {
+  const told = await readToldText(
+    '#/deployment-controller/play?acts=165600:breakVersion;171000:fixVersion;174500:arrivalRate=400&at=200000',
+  )
+  expect(told).toContain('failed checks still count')
+  expect(told).not.toContain('only overloaded')
+})
+
+test('a release is not blamed for an overload that preceded it', async () => {
+  const told = await readToldText(
+    '#/deployment-controller/play?releaseGap=0&acts=1000:arrivalRate=400;20000:arrivalRate=20;30000:release&at=400000',
+  )
+  expect(told).toContain('Failures affected')
 })

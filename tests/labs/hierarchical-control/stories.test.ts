@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { readLinkTexts } from '../link-texts.ts'
+import { readToldText } from '../told-text.ts'
 
 test('the outcome reports a rejection for as long as the caption does', async () => {
   const { caption, outcome } = await readLinkTexts('#/hierarchical-control/play?acts=3300:crowd=6&at=6500')
@@ -8,4 +9,17 @@ test('the outcome reports a rejection for as long as the caption does', async ()
     tone: 'caution',
     text: expect.stringContaining('Each cell enforces its own quota, so cell 1 **rejected requests**'),
   })
+})
+
+test('a short quota is not told as a rejection before there is one', async () => {
+  const told = await readToldText('#/hierarchical-control/play?acts=3000:crowd=5;5000:move&at=5050')
+  expect(told).toContain('A quota is below the demand')
+  expect(told).not.toContain('just rejected')
+})
+
+test('a low demand is not rounded to a whole number', async () => {
+  const told = await readToldText(
+    '#/hierarchical-control/play?rate=0.5&moveEvery=600000&budget=8&reportEvery=60000&acts=100000:crowd=5&at=300000',
+  )
+  expect(told).toContain('gets 2.5 requests per second')
 })

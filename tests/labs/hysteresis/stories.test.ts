@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { readLinkTexts } from '../link-texts.ts'
+import { readToldText } from '../told-text.ts'
 
 test('a pool that waits for its cooldown is not said to wait for a reading', async () => {
   const { outcome, why } = await readLinkTexts(
@@ -8,4 +9,14 @@ test('a pool that waits for its cooldown is not said to wait for a reading', asy
   expect(why).toContain('The pool stays on until its cooldown of 3 min ends.')
   expect(why).not.toContain('readings fall below')
   expect(outcome.text).toContain('cooldown of 3 min')
+})
+
+test('a threshold that single readings keep crossing is not said to be uncrossed', async () => {
+  const told = await readToldText('#/hysteresis/play?acts=3000:inARow=10;4000:level=0.72&at=20000')
+  expect(told).toContain('the latest reading did not cross')
+})
+
+test('an average is not quoted as one reading', async () => {
+  const told = await readToldText('#/hysteresis/play?averaged=5&acts=3000:level=0.9&at=20000')
+  expect(told).toContain('A mean reading of')
 })

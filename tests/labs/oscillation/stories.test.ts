@@ -1,9 +1,23 @@
 import { expect, test } from 'vitest'
 import { readLinkTexts } from '../link-texts.ts'
+import { readToldText } from '../told-text.ts'
 
 test('Why names the integral term where the same gain and delay settle without it', async () => {
   const read = (rule: string) =>
     readLinkTexts(`#/oscillation/play?rule=${rule}&integralTime=5&delay=2000&gain=0.1&acts=10000:more&at=120000`)
   expect((await read('sum')).why).toMatch(/integral term.*5 evaluations.*2 s late/)
   expect((await read('share')).caption.kind).toBe('settled')
+})
+
+test('the controller is not blamed for a manual overshoot', async () => {
+  const told = await readToldText(
+    '#/oscillation/play?acts=5000:delay=3000;6000:more;11000:order(instances=1);16000:giveBack(instances=100)&at=18000',
+  )
+  expect(told).toContain('past the target: 67')
+  expect(told).not.toContain('the controller removed too many')
+})
+
+test('the delay is not blamed alone for the overshoot of an integral term', async () => {
+  const told = await readToldText('#/oscillation/play?rule=sum&acts=5000:delay=3000;6000:more&at=20000')
+  expect(told).toContain('Old metrics and the integral term made the controller add too many.')
 })

@@ -6,6 +6,7 @@ import { splitBrain as lab } from '../../../src/labs/split-brain/lab.ts'
 import { model } from '../../../src/labs/split-brain/model/index.ts'
 import type { ClusterParams } from '../../../src/labs/split-brain/params.ts'
 import { readClusterView } from '../../../src/labs/split-brain/view/data.ts'
+import { roleOf } from '../../../src/labs/split-brain/view/roles.ts'
 import { runnerOf } from '../runner.ts'
 
 const { play, taken } = runnerOf(lab, model)
@@ -70,4 +71,11 @@ test('a stalled node does not count towards the quorum of its side', () => {
   const { now, params, world } = play(11_000, three, [stall(0, 2900), stall(1, 2900)])
   const side = readClusterView(world, params as ClusterParams, now).sides.find(({ members }) => members.length > 0)
   expect(side).toMatchObject({ responding: 1, canCommit: false })
+})
+
+test('the picture tells a saturated disk from a stalled one', () => {
+  const roleAt = ({ now, params, world }: ReturnType<typeof play>) =>
+    roleOf(readClusterView(world, params, now).nodes[0]!)
+  expect(roleAt(play(11_000, three, [stall(0, 2900)]))).toBe('stalled leader')
+  expect(roleAt(play(2000, { ...three, diskRate: 10, writeRate: 60 }))).toBe('blocked leader')
 })

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { tellLink } from '../../explain/ask-beats.ts'
+import { readToldText } from '../told-text.ts'
 
 const listTitles = async (acts: string) =>
   (await tellLink(`#/split-brain/play?acts=${acts}&at=26000`)).beats.map(({ title }) => title)
@@ -15,4 +16,32 @@ test('a story says that both leaders could commit, but only if the quorums allow
 test('a node that stays down is the outcome, also between the failures of its clients', async () => {
   const { beats } = await tellLink('#/split-brain/play?acts=6000:crash&at=17500')
   expect(beats.at(-1)).toMatchObject({ text: expect.stringContaining('A is down'), tone: 'caution' })
+})
+
+test('a new leader is not said to take writes that it cannot commit', async () => {
+  const told = await readToldText('#/split-brain/play?acts=2000:copiesNeeded=5;5000:crash&at=12000')
+  expect(told).toContain('But it reaches too few nodes')
+  expect(told).not.toContain('Writes now go through it')
+})
+
+test('a fenced write is told as rejected by the storage', async () => {
+  const told = await readToldText(
+    '#/split-brain/play?fencing=true&votesNeeded=2&copiesNeeded=2&minority=wait&patience=10000&acts=3000:part&at=12000',
+  )
+  expect(told).toContain('rejected by the storage')
+})
+
+test('an old leader cannot commit through nodes that have seen a higher term', async () => {
+  const told = await readToldText(
+    '#/split-brain/play?acts=1000:copiesNeeded=2;1500:copiesNeeded=3;5000:part;10000:heal&at=10020',
+  )
+  expect(told).toContain('but cannot commit')
+  expect(told).not.toContain('Both leaders could commit')
+})
+
+test('failures from before a repair are not told as its own', async () => {
+  const told = await readToldText(
+    '#/split-brain/play?writeRate=0.3&patience=20000&electionTimeout=10000&heartbeat=2000&latency=500&acts=75200:crash;104640:restart&at=125620',
+  )
+  expect(told).toContain('Some earlier requests timed out')
 })

@@ -3,7 +3,9 @@ import { readCaption } from '../../../src/explain/caption.ts'
 import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
 import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
+import { openLink, playForBeats } from '../../explain/ask-beats.ts'
 import { askWhy, openPlay } from '../../explain/play.ts'
+import { readToldText } from '../told-text.ts'
 
 test.each([
   [400, { kind: 'refill+failedReads', data: { progress: 'one query refilled' } }],
@@ -22,4 +24,29 @@ test.each([
   const set = { keys: 500, ttl: 60_000, clients: 2500, early: 'never', scope: 'shared' }
   const why = askWhy(openPlay(lab, acts, time, set)).reasoning!.join(' ')
   expect(/keys expired together.*“TTL jitter” of 0%/.test(why)).toBe(isNamed)
+})
+
+test('a story tells the coalescing of the profile, not of the setting that it overrides', async () => {
+  const told = await readToldText('#/thundering-herd/play?profile=aside&acts=3000:stampede&at=4000')
+  expect(told).toContain('needless work')
+  expect(told).not.toContain('on the same server')
+})
+
+test('a read that is rejected at once is not said to have timed out', async () => {
+  const told = await readToldText('#/thundering-herd/play?acts=3000:clients=90000;3100:stampede&at=3500')
+  expect(told).toContain('A read was rejected')
+})
+
+test('readers behind an abandoned lock are not said to share a query', async () => {
+  const told = await readToldText('#/thundering-herd/play?scope=shared&acts=3000:kill;3100:expire&at=6000')
+  expect(told).toContain('its lock is still held')
+  expect(told).not.toContain('Readers shared a query')
+})
+
+test('the regular reads are not blamed for the failures of a stampede that outnumbers them', async () => {
+  const { lab, scenario, time } = await openLink(
+    '#/thundering-herd/play?scope=shared&acts=5400:clients=100000;7100:stampede&at=25000',
+  )
+  const { why } = (await playForBeats(lab, scenario, time)).handle({ id: 0, kind: 'why' })
+  expect(why!.reasoning!.join(' ')).toContain('Reads failed because every client read the key at once.')
 })

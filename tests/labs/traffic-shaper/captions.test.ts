@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { trafficShaper as lab } from '../../../src/labs/traffic-shaper/lab.ts'
 import { askWhy, openPlay } from '../../explain/play.ts'
+import { readToldText } from '../told-text.ts'
 
 test.each([
   [{ shapedTo: 1 }, '“Shaper rate” of 4 Mbit/s is more than the link carries'],
@@ -9,4 +10,9 @@ test.each([
 ])('Why names the shaper that lets the modem fill with %j', (set, words) => {
   const { reasoning } = askWhy(openPlay(lab, [], 15_000, { modem: true, uploads: 4, ...set }))
   expect(reasoning!.join(' ')).toContain(words)
+})
+
+test('a delay within the limit is not blamed for calls that lost packets', async () => {
+  const told = await readToldText('#/traffic-shaper/play?acts=2000:room=25;3000:mislabel&at=9000')
+  expect(told).toContain('Voice calls degraded, because too many of their packets were lost')
 })

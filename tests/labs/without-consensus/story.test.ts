@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { tellLink } from '../../explain/ask-beats.ts'
+import { readToldText } from '../told-text.ts'
 
 test.each([
   ['shared=likes&acts=3000:cut', 'The shops are split.'],
@@ -7,4 +8,10 @@ test.each([
 ])('a fault that has done no harm so far is the outcome of %s', async (query, title) => {
   const { beats } = await tellLink(`#/without-consensus/play?${query}&at=6000`)
   expect(beats.at(-1)).toMatchObject({ title, tone: 'caution' })
+})
+
+test('a side whose shops are closed is not said to keep serving', async () => {
+  const told = await readToldText('#/without-consensus/play?apart=1&shops=3&acts=2000:crash(node=2);4000:cut&at=8000')
+  expect(told).toContain('You split the network')
+  expect(told).not.toContain('Both sides keep serving')
 })

@@ -18,6 +18,7 @@ import {
   countEndpoints,
   getOverloadRatio,
   getTrafficShare,
+  isHealthyRelease,
   type ReleaseEvent,
   type ReleaseWorld,
   trueErrorRate,
@@ -38,7 +39,7 @@ const UNHEALTHY_ERROR_RATE = 0.05
 /** How long a caption reports requests that a release made fail. Releases play at ten times real speed or more. */
 const HARM_NOTICE_SECONDS = 15
 
-/** The count covers all releases so far, so a pipeline does not show it. */
+/** The count covers the whole run, including overload, so a pipeline does not show it. */
 type Affected = Numbers<'hurt'> & { readonly isPipeline: boolean }
 type Canary = Numbers<'canaryVersion' | 'canaryShare'> & Affected & { readonly isHealthy: boolean }
 /** Set where a canary without a router gets a share of the traffic that differs from its weight. */
@@ -46,7 +47,7 @@ type Rounding = { readonly plannedWeight: number | undefined }
 
 function describeReleaseImpact({ hurt, isPipeline }: Affected): string {
   if (isPipeline) return 'Another release will follow.'
-  return hurt > 0 ? `The release affected ${formatCount(hurt, 'users')}.` : 'No user was affected.'
+  return hurt > 0 ? `Failures affected ${formatCount(hurt, 'users')}.` : 'No user was affected.'
 }
 
 const describeShare = ({ canaryShare }: Canary): string => `${formatQuantity(canaryShare, 'share')} of the traffic`
@@ -113,7 +114,7 @@ const stalled = defineCaption(
   (data: Canary & Numbers<'deadline'>) =>
     `Version ${data.canaryVersion} is **stalled**, because no new pod became available for ` +
     `${formatDuration(data.deadline)}. ` +
-    `It will not be rolled back automatically. ${describeReleaseImpact(data)}`,
+    `That alone does not roll it back. ${describeReleaseImpact(data)}`,
 )
 
 const paused = defineCaption(
@@ -275,11 +276,10 @@ const isRetrying = (run: ReleaseState): boolean =>
 
 function readCanary({ now, params: set, world }: ReleaseState): Canary {
   const { version } = world.rollout.canary
-  const hasHealthyPods = !set.neverReady && set.crashAfter === 0 && set.slowdown === 1
   return {
     hurt: world.calls.hurt,
     isPipeline: set.releaseGap > 0,
-    isHealthy: hasHealthyPods && trueErrorRate(world, set, 2, now) <= set.oldErrors,
+    isHealthy: version === 1 || isHealthyRelease(world, set, now),
     canaryVersion: version,
     canaryShare: getTrafficShare(world, version),
   }

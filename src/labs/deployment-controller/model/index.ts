@@ -23,12 +23,12 @@ import {
   createWorld,
   getReplicaSet,
   getRolloutStatus,
+  isHealthyRelease,
   type ReleaseContext,
   type ReleaseEvent,
   type ReleaseWorld,
   streams,
   TICK_INTERVAL,
-  trueErrorRate,
   updateRolloutConfig,
   type Version,
 } from './world.ts'
@@ -147,18 +147,10 @@ function recordEdges(world: ReleaseWorld, newAnalysis: boolean, ctx: ReleaseCont
     if (released) restorePlannedSteps(world, ctx.params)
     if (version === 2 && released) beginRelease(world, ctx)
     if (version === 2 ? aborted : released) world.release.undone = now
-    if (version === 2 && aborted && isHealthyRelease(world, ctx)) world.totals.needlessRollbacks += 1
+    if (version === 2 && aborted && isHealthyRelease(world, ctx.params, now)) world.totals.needlessRollbacks += 1
     if (version === 2 && edge === 'completes') world.release.promoted = now
   }
 }
-
-/** Whether version 2 is no worse than version 1, so that nothing calls for a rollback. */
-const isHealthyRelease = (world: ReleaseWorld, { now, params }: ReleaseContext): boolean =>
-  trueErrorRate(world, params, 2, now) <= params.oldErrors &&
-  params.slowdown <= 1 &&
-  params.crashAfter === 0 &&
-  !params.neverReady &&
-  !isKilledWhileStarting(params)
 
 function beginRelease(world: ReleaseWorld, { now, params, random }: ReleaseContext): void {
   const good = { newErrors: params.oldErrors, leakAfter: 0, leakTo: 0.1 }

@@ -16,7 +16,7 @@ import { countStaleEndpoints, type StaleEndpoints } from '../../../engines/rollo
 import { meanRate } from '../../../kits/load.ts'
 import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
-import { type ReleaseParams, toRolloutConfig } from '../params/index.ts'
+import { isKilledWhileStarting, type ReleaseParams, toRolloutConfig } from '../params/index.ts'
 
 export const streams = ['load', 'answers', 'pods', 'faults', 'tracking'] as const
 /** Interval at which requests are aggregated and the controller runs. */
@@ -187,6 +187,14 @@ export function trueErrorRate(world: ReleaseWorld, params: ReleaseParams, versio
   const { leakAfter, leakTo, newErrors } = (params.surprise && world.surprise) || params
   return leakAfter > 0 && now - world.release.at > leakAfter ? leakTo : newErrors
 }
+
+/** Whether version 2 is no worse than version 1, so that nothing calls for a rollback. */
+export const isHealthyRelease = (world: ReleaseWorld, params: ReleaseParams, now: Millis): boolean =>
+  trueErrorRate(world, params, 2, now) <= params.oldErrors &&
+  params.slowdown <= 1 &&
+  params.crashAfter === 0 &&
+  !params.neverReady &&
+  !isKilledWhileStarting(params)
 
 /** Whether max surge and max unavailable limit the pods. */
 export const hasRollingLimits = (set: ReleaseParams): boolean => !isRouted(set) && set.strategy !== 'recreate'

@@ -9,11 +9,13 @@ import type { params } from '../params.ts'
 
 export type ClusterRunState = RunState<typeof params, ClusterWorld>
 
-/** Counts the live nodes that a node can connect to, including itself. */
-export const countReachable = ({ nodes, replicas }: ClusterWorld, from: RaftNode): number =>
+/** Counts the live nodes that a node can connect to, including itself, whose term is at most `maxTerm`. */
+export const countReachable = ({ nodes, replicas }: ClusterWorld, from: RaftNode, maxTerm = Infinity): number =>
   from.role === 'down'
     ? 0
-    : nodes.filter(({ id, role }) => role !== 'down' && canConnect(replicas.network, from.id, id)).length
+    : nodes.filter(
+        ({ id, role, term }) => role !== 'down' && term <= maxTerm && canConnect(replicas.network, from.id, id),
+      ).length
 
 type Causes = readonly Cause<typeof params>[]
 
@@ -28,7 +30,7 @@ export function listStalls({ now, world }: ClusterRunState, within: Millis = 0):
       return stall?.isSaturated === isSaturated && stall.until > Math.max(0, now - within)
     })
     if (!names) return []
-    const text = `Writes arrived faster than a disk could store them, which stalled ${names}.`
+    const text = `A backlog of writes filled a disk’s buffer, which blocked ${names}.`
     return isSaturated
       ? [{ blames: [{ setting: 'diskRate', harmless: 0 }], text }]
       : [{ blames: [{ act: 'stall' }], text: `A disk stall kept ${names} from handling messages.` }]

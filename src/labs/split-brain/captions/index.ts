@@ -258,7 +258,8 @@ function describeRivals(run: ClusterRunState, leading: Leading, old: RaftNode): 
     uncommitted: old.log.last - old.commitIndex,
     acknowledgements: pendingReplicaCount(old),
     copiesNeeded: run.params.copiesNeeded,
-    isSafe: hasSafeQuorums(run.world.minQuorums) || countReachable(run.world, old) < run.params.copiesNeeded,
+    // A node that has seen a higher term rejects the old leader's entries.
+    isSafe: hasSafeQuorums(run.world.minQuorums) || countReachable(run.world, old, old.term) < run.params.copiesNeeded,
   }
   return rivals(data, run.latest(leaders.rival))
 }

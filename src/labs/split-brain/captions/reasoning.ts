@@ -55,12 +55,12 @@ const describeDeposal = ({ node, sender, term }: Numbers<'node' | 'sender' | 'te
 export const explanations = [
   explainCaption(rivals, ({ copiesNeeded, rival }, context) => {
     const { world } = context.present
-    const reached = countReachable(world, findLeaders(world)[1]!)
+    const old = findLeaders(world)[1]!
     return {
       causes: [...listFaults(context.present), blameQuorums(world)],
       rule:
         `${rival} has seen no higher term, so it still acts as leader; ` +
-        `it reaches ${formatCount(reached, 'nodes')}, and a commit needs ${copiesNeeded}.`,
+        `${formatCount(countReachable(world, old, old.term), 'nodes')} can store its writes, and a commit needs ${copiesNeeded}.`,
     }
   }),
   explainCaption(noQuorum, ({ copiesNeeded, reached }, context) =>

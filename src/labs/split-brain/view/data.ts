@@ -89,6 +89,7 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
       last: log.last,
       side: network.side[id]!,
       stalled: remainingStall(world, id, now) > 0,
+      isSaturated: world.stalls[id]!.isSaturated,
       clock: clocks.rate[id]!,
     }
   })

@@ -16,7 +16,8 @@ const roles: Readonly<Record<NodeViewData['role'], readonly [words: string, tone
 
 /** Names a node's role. A follower that has voted but has not yet heard from a leader shows its vote. */
 export function roleOf(node: NodeViewData): string {
-  const { leader, role, stalled, vote } = node
+  const { isSaturated, leader, role, stalled, vote } = node
+  if (stalled && isSaturated) return isLeading(node) ? 'blocked leader' : 'disk saturated'
   if (stalled) return isLeading(node) ? 'stalled leader' : 'disk stalled'
   if (role === 'follower.following') return `follows ${nodeLetter(leader)}`
   return role === 'follower.leaderless' && vote !== undefined ? `voted for ${nodeLetter(vote)}` : roles[role][0]

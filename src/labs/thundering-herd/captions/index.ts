@@ -57,7 +57,7 @@ export const down = defineCaption(
   'down',
   ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
   ({ isFailing }: { readonly isFailing: boolean }) =>
-    `The database is **down**, ${isFailing ? 'so cache misses fail' : 'but readers still get cached values'}.`,
+    `The database is **down**, ${isFailing ? 'so cache misses fail' : 'so readers depend on cached values'}.`,
 )
 
 export const crashed = defineCaption(
@@ -220,7 +220,15 @@ function describeCache(run: HerdRunState): HerdStatus {
   const { wasSlow } = load
   if (cache.state.length > 1) return manyEntries(load, latest(read.queries) ?? latest(read.hits))
   const duplicate = findStampede(run)
-  if (duplicate) return stampede({ ...load, ...duplicate.values, isPerServer: rules.scope === 'process' }, duplicate)
+  if (duplicate)
+    return stampede(
+      {
+        ...load,
+        ...duplicate.values,
+        isPerServer: rules.scope === 'process' && duplicate.values.copies <= rules.servers,
+      },
+      duplicate,
+    )
   const report = describeRefill(run)
   if (report && trace.history.at(-1)!.state !== 'fresh') return report
   const policy = { refreshesEarly: rules.early !== 'never', isTtlLong: rules.ttl > params.ttl.max }

@@ -59,17 +59,21 @@ function blame(effect: string, run: HerdRunState, { findEarlier, paramsAt, prese
   const rate = rules.arrivalRate * Math.max(1, (first ? paramsAt(first) : rules).clients / rules.clients)
   // At this many clients, a read arrives during one query in ten.
   const few = Math.max(1, Math.floor(rules.readEvery / duration / 10))
+  const clients = { setting: 'clients', harmless: Math.min(rules.clients, few) } as const
+  const isCrowded = crowdAt >= trace.herd.from
+  // Until each client has made a regular read, a crowd outnumbers those reads.
+  const isMostlyCrowd = isCrowded && run.now - trace.herd.from < rules.readEvery
   const reasons: readonly (HerdReason | false | undefined)[] = [
     findRecent(run, rules.lockTtl + rules.patience, read.fails) && refreshFailures[refreshFailure],
-    crowdAt >= trace.herd.from && {
+    isCrowded && {
       clause: 'every client read the key at once',
-      blames: [{ act: 'stampede' }, { act: 'crowd' }],
+      blames: [{ act: 'stampede' }, { act: 'crowd' }, ...(isMostlyCrowd ? [clients] : [])],
     },
-    {
+    !isMostlyCrowd && {
       clause:
         `reads arrived at ${formatQuantity(rate, '/s')} ` +
         `during a query that takes ${formatDuration(duration)} on an idle database`,
-      blames: [{ setting: 'clients', harmless: Math.min(rules.clients, few) }],
+      blames: [clients],
     },
   ]
   return blameReasons(effect, reasons, present.params)

@@ -28,7 +28,7 @@ const lookupParts = {
 }
 
 /** Limit on waiting readers, and on queries in the database. Further ones are rejected. */
-const MAX_CONCURRENT = 30_000
+export const MAX_CONCURRENT = 30_000
 const REJECTION_DELAY: Millis = 4
 
 /** Returns the relative speed of a database core, where 1 is normal. */
