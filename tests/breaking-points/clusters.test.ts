@@ -266,6 +266,17 @@ test('idle pods are said to be removed only after the window, a metric interval 
   expect(searchValues(loaded, 'scaleDown').holds?.value).toBeGreaterThanOrEqual(90_000)
 })
 
+test('a CPU target above the assumed CPU limit does not shorten the stabilization window', async () => {
+  const loaded = await load('autoscaling', hpa('targetCPUUtilizationPercentage: 200'))
+  expect(loaded.assumed).toMatchObject({ burstCpu: 1 })
+  expect(searchValues(loaded, 'scaleDown').holds?.value).toBeGreaterThan(300_000)
+})
+
+test('a query over five minutes lags by half of that', async () => {
+  const text = keda('{ type: prometheus, metadata: { query: "sum(rate(http_requests_total[5m]))", threshold: "99" } }')
+  expect((await load('autoscaling', text)).assumed).toMatchObject({ metricLag: 150_000 })
+})
+
 test('without a profile, the memberlist settings that a snippet leaves out are assumed', async () => {
   const { sources } = await load('gossip', 'conf.ProbeInterval = 2 * time.Second')
   expect(sources).toMatchObject({ probeInterval: 'file', suspicionMultiplier: 'assumed' })
@@ -316,6 +327,7 @@ test.each([
   ['autoscaling', 'scaleDown', hpa(memory), 'while idle pods keep over 40%'],
   ['health-checks', 'stall', 'livenessProbe: {}\nreadinessProbe: { periodSeconds: 2 }', 'after a stall of 5 s'],
   ['health-checks', 'stall', 'readinessProbe: { periodSeconds: 2 }', 'after a stall of 5 s'],
+  ['deployment-controller', 'slowStart', deployment('{ startupProbe: {} }'), 'before liveness would'],
   ['distributed-lock', 'pause', 'SET job owner NX PX 60000', 'the work, which takes 800 ms'],
   ['distributed-lock', 'outage', 'leaderElection: { leaderElect: true }', 'One that keeps hanging'],
 ])('in %s, %s of %j says “%s”', async (id, key, file, phrase) => {

@@ -200,6 +200,8 @@ const scaleDownPoint: BreakingPoint<ScalingParams> = {
   range: (values) => [Math.max(10 * MINUTE, 2 * (values.hpaDownWindow + timeToScale(values))), 1000],
   // The simulated metrics are collected in step with the evaluations, but real ones can be an interval older.
   timingMargin: ({ metricPeriod }) => metricPeriod,
+  // If the CPU limit keeps the pods below their target, a test run's stabilization window begins before the load ends.
+  minHeld: ({ evaluatePeriod, hpaDownWindow, metricPeriod }) => hpaDownWindow + metricPeriod + evaluatePeriod,
   testRun(values, lasts, phase) {
     const fleet = Math.min(values.maxInstances, 2 * fleetAtRest(values))
     const at = atPhase(values.metricLag + values.metricWindow + MINUTE, values.evaluatePeriod, phase)
@@ -225,6 +227,8 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
   // The assumed load keeps the minimum number of instances just below the CPU utilization that triggers scaling up.
   assume: (values) => ({
     startUp: values.startUp,
+    // A CPU limit is not imported, and decides whether the pods can reach a high target at all.
+    ...(values.policy === 'hpa' && thresholdOf(values) > values.burstCpu && { burstCpu: values.burstCpu }),
     // The cluster has room for the largest fleet.
     ...(values.maxInstances > params.places.default && { places: values.maxInstances }),
     rate: roundDown(0.9 * scaleUpLevelOf(values) * fleetCapacity(values, Math.max(1, values.minInstances))),

@@ -81,6 +81,7 @@ const NEEDS_DRAINING = 'It assumes that a stopping pod finishes the requests tha
 const NEEDS_SIDECARS = 'The pre-stop delay must succeed, and any injected proxy must keep running through it.'
 const NEEDS_WARM_PODS = 'A ready pod must get traffic at once, and serve it at full capacity.'
 const NEEDS_TIME = 'The progress deadline also counts scheduling, the image pull and the wait for the readiness probe.'
+const NEEDS_LATE_PROBE = 'A startup probe must not pass before liveness would.'
 const NEEDS_ROOM =
   'A ReadWriteOnce volume, a hostPort or a full cluster can keep a new pod from starting beside the old ones.'
 const NEEDS_CANARY_METRIC = 'It assumes that the metric counts these errors, among the new version’s requests only.'
@@ -183,7 +184,12 @@ export const breakingPoints: LabBreakingPoints<ReleaseParams> = {
       settings: ['deadline', 'startLimit'],
       circumstances: ['startLimit'],
       whyNot: whyNotWithoutProbe,
-      caveats: (values) => [describeAssumedProbe(values), NEEDS_TIME, values.strategy !== 'recreate' && NEEDS_ROOM],
+      caveats: (values) => [
+        describeAssumedProbe(values),
+        values.startLimit > 0 && NEEDS_LATE_PROBE,
+        NEEDS_TIME,
+        values.strategy !== 'recreate' && NEEDS_ROOM,
+      ],
       range: (values) => [longestStartOf(values) / 10, 3 * longestStartOf(values)],
       // The kubelet rounds a container's start down to a second, so a probe's initial delay can end that early.
       isTie: ({ deadline, startLimit }, startUp) =>

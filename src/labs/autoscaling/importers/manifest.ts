@@ -1,9 +1,11 @@
+import type { Millis } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { ImportResult } from '../../../contract/tools.ts'
 import type { HpaSpec } from '../../../engines/autoscaling/hpa/spec.ts'
 import { type Named, selectEntry } from '../../../formats/config/choose.ts'
 import { podSpecOf, readObjects } from '../../../formats/config/kubernetes.ts'
 import { readReadinessWait } from '../../../formats/config/rollout/pod-template.ts'
+import { parseDuration } from '../../../formats/syntax/duration.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import { describeFailures, type Notice, reportNotices } from '../../../formats/syntax/notice.ts'
 import { fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
@@ -115,9 +117,11 @@ export async function readHpa(text: string, wanted?: string): Promise<ImportResu
   const startUp = readReadinessWait(fieldOf(target, 'spec', 'template'))
   const isSlow = startUp > (importWorld.surroundings.startUp ?? 0)
   if (isSlow) result.put('startUp', startUp)
+  const lag = readQueryLag(parsed.spec)
+  if (lag) result.put('metricLag', lag)
   if (startsInTurn(object, target))
     result.block(['startUp'], 'A StatefulSet starts its pods one at a time, but the lab starts all new pods at once.')
-  const assumed = [...(chosen.taken.assumed ?? []), ...(isSlow ? ['startUp'] : [])]
+  const assumed = [...(chosen.taken.assumed ?? []), ...(isSlow ? ['startUp'] : []), ...(lag ? ['metricLag'] : [])]
   const all = [chosen.notices, describeFailures(errors), parsed.notices, notices, workload.notices, result.notices]
   return (
     result.failure ?? {
@@ -171,6 +175,15 @@ function classifyRequests(scaler: Fields, { metrics }: HpaSpec, workload: Fields
     /"container(Resource|Name)"/.test(JSON.stringify(scaler['spec'])) ||
     fieldOf(workload && podSpecOf(workload), 'resources')
   return isShown && !isExempt ? 'missing' : undefined
+}
+
+/** The longest lag that the lab accepts. */
+const MAX_LAG: Millis = 600_000
+
+/** How far the only metric trails the load, if it is a query with a range such as `[5m]`: half of that range. */
+function readQueryLag({ metrics: [metric, other] }: HpaSpec): Millis {
+  const range = other ? undefined : parseDuration(/\[(\d+[smh])\]/.exec(metric?.name ?? '')?.[1])
+  return Math.min(MAX_LAG, (range ?? 0) / 2)
 }
 
 const startsInTurn = (scaler: Fields, workload: Fields | undefined): boolean =>
