@@ -200,7 +200,10 @@ test('an outage that outlier detection tolerates names the load, which brings th
 test('NGINX marks its only server unavailable if the upstream also lists one as down', async () => {
   const search = async (spareServer: boolean) =>
     searchValues(await loadPlay('api-gateway', { guard: 'nginx', backends: 1, spareServer }), 'scatteredErrors')
-  expect((await search(false)).reason).toBe('The only backend stays in rotation even if every attempt fails.')
+  expect((await search(false)).reason).toBe(
+    'The only backend stays in rotation even if every attempt fails. It assumes that its name has one address. ' +
+      'With two, as localhost often has, max_fails applies to both.',
+  )
   expect((await search(true)).breaks?.value).toBeLessThanOrEqual(0.02)
 })
 

@@ -7,7 +7,13 @@ import { FieldReader, itemsOf, scalarText } from '../syntax/source.ts'
 import { type Config, type ConfigEntry, noticeIf, type Optional } from './config.ts'
 import { findInstances, hasOpossumOptions, readOptions } from './constructions.ts'
 import { findBreakerPredicate, findPipelineTimeout, getsResponses } from './polly8.ts'
-import { readBulkhead, readResilience4jModule, readSpringSettings } from './spring.ts'
+import {
+  ADDED_TIME_LIMITER,
+  addsTimeLimiter,
+  readBulkhead,
+  readResilience4jModule,
+  readSpringSettings,
+} from './spring.ts'
 
 /** Importable circuit breaker settings. Rates and jitter are ratios from 0 to 1. */
 interface BreakerSettings {
@@ -127,9 +133,6 @@ function counted(source: FieldReader, hasTimeLimiter: boolean): Optional<Breaker
   return Object.fromEntries(Object.entries(kinds).map(([key, kind]) => [key, counts(kind)]))
 }
 
-/** A gateway filter or Feign client that calls through Spring Cloud CircuitBreaker, which adds a time limiter. */
-const SPRING_CLOUD =
-  /\bname\W{1,3}CircuitBreaker\b|[ =]CircuitBreaker=|feign[.:\s]{1,80}circuit-?[bB]reaker[.:\s]{1,80}enabled\W{1,3}true/
 const CLIENT_TIMEOUT_KEY = /\b(?:read|response|socket)-?timeout\b/i
 
 /**
@@ -137,8 +140,7 @@ const CLIENT_TIMEOUT_KEY = /\b(?:read|response|socket)-?timeout\b/i
  * timeout, which may or may not apply to the breaker's calls.
  */
 function findImplicitTimeout(text: string): { readonly limiter?: Fields; readonly notices: readonly Notice[] } {
-  if (SPRING_CLOUD.test(text) && !/disable-?time-?limiter(?!\W{1,3}false)/i.test(text))
-    return { limiter: {}, notices: ['Spring Cloud CircuitBreaker adds a time limiter, whose default is 1 s.'] }
+  if (addsTimeLimiter(text)) return { limiter: {}, notices: [ADDED_TIME_LIMITER] }
   const [key] = CLIENT_TIMEOUT_KEY.exec(text) ?? []
   return { notices: blockIf(key, ['callTimeout'], `${key} may be the timeout of this breaker’s calls.`) }
 }

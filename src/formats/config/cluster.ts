@@ -12,6 +12,8 @@ export interface OutlierDetection {
   readonly errorsInRow: number
   /** Number of consecutive 500 responses that ejects a host, or 0 if none does. */
   readonly serverErrorsInRow: number
+  /** Set if Envoy enforces `consecutive_5xx` only some of the time. */
+  readonly isSampled?: boolean
   /** Set if the file has Istio's `consecutiveErrors`, so that `errorsInRow` depends on the version of Istio. */
   readonly hasRetiredKey?: boolean
   /** Failure ratio per interval that ejects a host with at least `volume` requests. Undefined if disabled. */
@@ -72,10 +74,13 @@ function ejection(source: FieldReader) {
 /** Reads outlier_detection.proto. Each rule has an enforcement percentage, which for some defaults to 0. */
 function envoyOutliers(input: unknown): OutlierDetection {
   const source = new FieldReader(input, 'outlier_detection')
+  const sampled = new Set<string>()
   const enforced = (rule: string, defaults: number): boolean => {
     const percentage = source.number(`enforcing${rule}`) ?? source.fallback(`enforcing${rule}`, defaults)
-    if (percentage > 0 && percentage < 100)
+    if (percentage > 0 && percentage < 100) {
+      sampled.add(rule)
       source.notices.push(`${rule} is enforced ${percentage}% of the time. The simulation always enforces it.`)
+    }
     return percentage > 0
   }
   const inRow = (errors: string, defaults: number): number =>
@@ -96,6 +101,7 @@ function envoyOutliers(input: unknown): OutlierDetection {
   return {
     errorsInRow: lowestThreshold(server, gateway, local),
     serverErrorsInRow: server,
+    isSampled: sampled.has('Consecutive5xx'),
     failures: byShare || byLocalShare ? failures() : undefined,
     serverErrors: server > 0 || gateway > 0 || byShare,
     ...ejection(source),
@@ -178,7 +184,19 @@ function istioPolicies(rule: Fields): readonly Cluster[] {
         fields: Object.assign({}, ...[policy, subset['trafficPolicy']].filter(isFields)),
       }),
     )
-  return [{ name, aliases, system: 'istio', fields: policy }, ...subsets]
+  // A port's settings replace the rule's. They come first, because most services have only that port.
+  const ports = itemsOf(fieldOf(policy, 'portLevelSettings'))
+    .filter(isFields)
+    .filter(({ connectionPool, outlierDetection }) => connectionPool ?? outlierDetection)
+    .map(
+      ({ port, ...fields }): Cluster => ({
+        name: `${name}:${scalarText(fieldOf(port, 'number')) ?? 'port'}`,
+        aliases,
+        system: 'istio',
+        fields,
+      }),
+    )
+  return [...ports, { name, aliases, system: 'istio', fields: policy }, ...subsets]
 }
 
 /** Whether `outlierDetection` has a key that only Istio has, such as `consecutiveErrors`. */

@@ -16,6 +16,8 @@ export interface NginxRoute extends Named {
   readonly upstream: NginxBlock | undefined
   /** The annotations of an Ingress. */
   readonly annotations?: Fields
+  /** One message per annotation that ingress-nginx rejects. */
+  readonly notices?: readonly string[]
 }
 
 const MODULES = ['proxy', 'grpc', 'fastcgi', 'uwsgi', 'scgi']
@@ -51,11 +53,20 @@ const ANNOTATION = 'nginx.ingress.kubernetes.io/'
 /** The default of `proxy-next-upstream-tries` in ingress-nginx. NGINX itself has no limit. */
 const INGRESS_TRIES = 3
 
+/** ingress-nginx parses its timeouts as integers, and keeps its default if that fails. */
+const hasUnit = ([key, value]: readonly [string, unknown]): boolean =>
+  /^proxy-(read|next-upstream)-timeout$/.test(key) && /^\d+(ms|[smhd])$/.test(scalarText(value) ?? '')
+
+const describeUnit = ([key, value]: readonly [string, unknown]): string =>
+  `ingress-nginx does not accept ${key}: ${scalarText(value)}, so its default applies. Write seconds without a unit.`
+
 const toBlock = (name: string, parent: NginxBlock | undefined, settings: readonly [string, unknown][]): NginxBlock => ({
   name,
   parent,
   set: new Map(
-    settings.map(([key, value]) => [key.replaceAll('-', '_'), [scalarText(value) ?? String(value === true)]]),
+    settings
+      .filter((setting) => !hasUnit(setting))
+      .map(([key, value]) => [key.replaceAll('-', '_'), [scalarText(value) ?? String(value === true)]]),
   ),
 })
 
@@ -68,6 +79,8 @@ function ingressRoutes(documents: readonly unknown[]): readonly NginxRoute[] {
   )
   const controller = toBlock('', undefined, Object.entries(global))
   return collectNested<NginxRoute>(documents, (fields) => {
+    // The controller reads no annotations of a Service or a workload.
+    if (/^(Service|Deployment|Pod)$/.test(scalarText(fields['kind']) ?? '') && fields['metadata']) return []
     const annotations = fieldOf(fields, 'metadata', 'annotations') ?? fields['annotations']
     if (!isFields(annotations)) return undefined
     const settings = Object.entries(annotations).flatMap(([key, value]): [string, unknown][] =>
@@ -90,6 +103,7 @@ function ingressRoutes(documents: readonly unknown[]): readonly NginxRoute[] {
         host: services[0] ?? name,
         upstream: undefined,
         annotations,
+        notices: [...Object.entries(global), ...settings].filter(hasUnit).map(describeUnit),
       },
     ]
   })

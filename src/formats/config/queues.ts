@@ -153,6 +153,11 @@ function splitRequestLimit(requests: number, maxPending: number): ImportedQueue[
   return { capacity, consumers: Math.max(1, requests - capacity), opensConnections }
 }
 
+/** Whether an Envoy cluster or an Istio traffic policy speaks HTTP/2 to its upstream. */
+const usesHttp2 = (fields: unknown): boolean =>
+  findObjectsWith(fields, 'http2ProtocolOptions').length > 0 ||
+  fieldOf(fields, 'connectionPool', 'http', 'h2UpgradePolicy') === 'UPGRADE'
+
 /** Reads the pending request limit of an Envoy cluster (default 1,024) or an Istio connection pool. */
 const pending = (config: Config): readonly (ImportedQueue | ReadFailure)[] =>
   mapClusters<ImportedQueue>(config, (cluster) => {
@@ -168,10 +173,12 @@ const pending = (config: Config): readonly (ImportedQueue | ReadFailure)[] =>
     if (capacity === undefined) return []
     const connections =
       tcp.integer('maxConnections', 1) ?? (thresholds ? tcp.fallback('maxConnections', ENVOY_CONNECTIONS) : undefined)
-    const defaultRequests = thresholds && (connections ?? 0) > ENVOY_CONNECTIONS ? ENVOY_CONNECTIONS : undefined
+    // HTTP/2 multiplexes requests, so they pass the queue and meet max_requests without exhausting the connections.
+    const available = (connections ?? Infinity) + (usesHttp2(cluster.fields) ? capacity : 0)
+    const defaultRequests = thresholds && available > ENVOY_CONNECTIONS ? ENVOY_CONNECTIONS : undefined
     const requests = source.integer('maxRequests', 1) ?? source.integer('http2MaxRequests', 1) ?? defaultRequests
     // A request is pending only while no connection is free. Above max_requests, Envoy rejects it immediately.
-    const neverQueues = requests !== undefined && requests < (connections ?? Infinity)
+    const neverQueues = requests !== undefined && requests < available
     const settings = neverQueues
       ? splitRequestLimit(requests, capacity)
       : {

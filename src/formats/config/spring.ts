@@ -2,6 +2,7 @@ import { formatList } from '../../base/word-list.ts'
 import { camelCase } from '../syntax/accounting.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
 import { DEFAULTS_NOTICE } from '../syntax/placeholders.ts'
+import { SPRING_ROOT_KEY } from '../syntax/properties.ts'
 import { collectNested, FieldReader, fieldOf, itemsOf, scalarText } from '../syntax/source.ts'
 
 type Tree = Record<string, unknown>
@@ -103,10 +104,15 @@ export function readApplicationName(documents: readonly unknown[]): string | und
   return scalarText(createResolver(common)(fieldOf(springOf(common), 'application', 'name')))
 }
 
+/** Finds the objects that have `root`. Spring ignores one that is indented below another root, such as `spring`. */
 const documentsWith = (documents: readonly unknown[], root: string): readonly Fields[] =>
-  collectNested(documents, (fields) =>
-    Object.keys(fields).some((key) => key.split('.')[0] === root) ? [fields] : undefined,
-  )
+  collectNested(documents, (fields) => {
+    if (Object.keys(fields).some((key) => key.split('.')[0] === root)) return [fields]
+    return documentsWith(
+      Object.entries(fields).flatMap(([key, value]) => (SPRING_ROOT_KEY.test(key) ? [] : [value])),
+      root,
+    )
+  })
 
 /** Evaluates a profile expression such as `prod`, `dev | test` or `!test & cloud`, without parentheses. */
 const isActive = (expression: string, active: readonly string[]): boolean =>
@@ -190,6 +196,16 @@ export function readBulkhead(spring: SpringSettings, name: string): number | und
   return settings && (new FieldReader(settings, 'bulkhead').integer('maxConcurrentCalls', 1) ?? 25)
 }
 
+/** A gateway filter or Feign client that calls through Spring Cloud CircuitBreaker, which adds a time limiter. */
+const SPRING_CLOUD =
+  /\bname\W{1,3}CircuitBreaker\b|[ =]CircuitBreaker=|feign[.:\s]{1,80}circuit-?[bB]reaker[.:\s]{1,80}enabled\W{1,3}true/
+
+/** Whether a file's calls get a time limiter even if it configures none. */
+export const addsTimeLimiter = (text: string): boolean =>
+  SPRING_CLOUD.test(text) && !/disable-?time-?limiter(?!\W{1,3}false)/i.test(text)
+
+export const ADDED_TIME_LIMITER = 'Spring Cloud CircuitBreaker adds a time limiter, whose default is 1 s.'
+
 /** The instances of one resilience4j module, such as `circuitbreaker`. */
 export interface Resilience4jModule {
   /** The declared instances, or the shared configs if there are none. */
@@ -207,7 +223,7 @@ export function readResilience4jModule({ settings: all }: SpringSettings, module
   const section = (key: string) =>
     new Map(Object.entries(isFields(settings) && isFields(settings[key]) ? settings[key] : {}))
   const configs = section('configs')
-  const instances = new Map([...section('backends'), ...section('instances')])
+  const instances = new Map([...section(module === 'ratelimiter' ? 'limiters' : 'backends'), ...section('instances')])
   const inherit = (own: unknown, fallback: string, depth: number): Fields => {
     const entries = Object.entries(isFields(own) ? own : {}).filter(([, value]) => value !== null)
     const fields = Object.fromEntries(entries.map(([key, value]) => [camelCase(key), value]))

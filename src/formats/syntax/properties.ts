@@ -33,3 +33,6 @@ export async function readProperties(text: string): Promise<readonly Fields[]> {
     ),
   )
 }
+
+/** Spring's own top-level keys. Below any other key, such as one of Helm's values, a whole Spring file can begin. */
+export const SPRING_ROOT_KEY = /^(?:spring|management|eureka|feign|logging|server)(?:\.|$)/

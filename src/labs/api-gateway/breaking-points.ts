@@ -89,6 +89,14 @@ function listErrorCaveats(values: GatewayParams): readonly (string | false)[] {
   ]
 }
 
+function describeLastBackend({ backends, guard }: GatewayParams): string {
+  if (backends > 1) return `At least one of the ${backends} backends stays in rotation even if every attempt fails.`
+  const stays = 'The only backend stays in rotation even if every attempt fails.'
+  return guard === 'nginx'
+    ? `${stays} It assumes that its name has one address. With two, as localhost often has, max_fails applies to both.`
+    : stays
+}
+
 export const breakingPoints: LabBreakingPoints<GatewayParams> = {
   calm: {
     ...Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`backend${index + 1}`, 'healthy'])),
@@ -121,17 +129,14 @@ export const breakingPoints: LabBreakingPoints<GatewayParams> = {
       quantityPhrase: 'An error rate of',
       quantity: { kind: 'setting', key: 'flaky' },
       typical: 0.05,
-      ifNothingBreaks: ({ backends }) =>
-        backends === 1
-          ? 'The only backend stays in rotation even if every attempt fails.'
-          : `At least one of the ${backends} backends stays in rotation even if every attempt fails.`,
+      ifNothingBreaks: describeLastBackend,
       // Envoy used to compare max_ejection_percent before an ejection, so 75% let it eject all of three hosts.
       whatIf: ({ guard }) =>
         guard === 'outlier'
           ? { text: 'If Envoy exceeds its max ejection percentage, as it could before 1.28', set: { mostEjected: 1 } }
           : undefined,
       isByChance: true,
-      settings: [...settings, 'openWait'],
+      settings: [...settings, 'openWait', 'baseEjection'],
       circumstances,
       whyNot: (values) => (values.serversDiffer && values.guard === 'nginx' ? SERVERS_DIFFER : whyNot(values)),
       caveats: listErrorCaveats,
@@ -160,6 +165,9 @@ export const breakingPoints: LabBreakingPoints<GatewayParams> = {
         held !== undefined &&
           guard === 'nginx' &&
           'It assumes requests that NGINX may retry, unlike a POST, and one worker process or a shared zone.',
+        held !== undefined &&
+          guard === 'breaker' &&
+          'It assumes that no active check passes meanwhile, which resets the count in Kong.',
       ],
       range: (values) => [Math.max(periodOf(values), 5 * timeToEject(values)), requestGapOf(values)],
       timingMargin: requestGapOf,

@@ -45,6 +45,16 @@ const hungItemsOf = ({ consumers, hangsWhenStopped }: PressureParams): number =>
 /** The consumer utilization to assume. It is lower for a small buffer, which would otherwise overflow by chance. */
 const utilizationOf = (values: PressureParams): number => Math.min(0.5, roomOf(values) / 40)
 
+/**
+ * The largest burst that the real program takes, where it also counts an item that the lab's consumer takes at once:
+ * Envoy while the connection opens, and a Node.js stream until the write has finished.
+ */
+function maxBurstOf(values: PressureParams): number {
+  const { capacity, high, opensConnections, reaction, rule } = values
+  if (opensConnections) return capacity
+  return rule === 'drain' && reaction === 'pause' && !canLose(values) ? Math.round(high * capacity) - 1 : Infinity
+}
+
 /** Returns the caveats of both results. Watermarks without a capacity come from Netty or Node.js, which count bytes. */
 const listCaveats = ({ bounded, opensConnections, reaction }: PressureParams): readonly (string | false)[] => [
   opensConnections && 'It is for one proxy with HTTP/1.1 connections. With HTTP/2, max_requests is the limit.',
@@ -105,7 +115,7 @@ export const breakingPoints: LabBreakingPoints<PressureParams> = {
       settings,
       circumstances: ['offered', 'serviceTime'],
       whyNot,
-      maxHeld: ({ capacity, opensConnections }) => (opensConnections ? capacity : Infinity),
+      maxHeld: maxBurstOf,
       caveats: (values) => [
         values.opensConnections &&
           'A request is also pending while its connection opens, so a burst above the capacity needs idle connections.',

@@ -127,11 +127,45 @@ const SHARING = {
   user: 'All calls that share a limiter or its key count as one client.',
 } as const
 
+/** Returns the caveats that say whose calls count toward the limits. */
+const describeSharing = (values: LimiterParams): readonly (string | false)[] => [
+  SHARING[values.countBy],
+  values.focus === 'gates' &&
+    values.countBy !== 'everyone' &&
+    listTierLimits(values).some(({ by }) => by !== values.countBy) &&
+    'It assumes no calls from other clients, which share one of the limits.',
+]
+
 const REPLICAS = 'It is for one limiter. Replicas that count separately each allow as much.'
 
 /** The largest burst that the concurrency limit allows. A queue releases calls one at a time. */
 const maxBurstOf = ({ concurrencyLimit, focus }: LimiterParams): number =>
   focus === 'leakyQueue' ? Infinity : concurrencyLimit || Infinity
+
+/** The largest burst at the very start of a fixed window, when a call has to wait longest for the next one. */
+const maxWindowBurstOf = ({ cost, focus, limit, window, windowWait }: LimiterParams): number =>
+  focus === 'fixedWindow' && windowWait > 0
+    ? Math.floor((limit * (1 + Math.floor(windowWait / window))) / cost)
+    : Infinity
+
+/** Lists the rate per second of each bucket in use, and the calls that it accepts at once, with or without a delay. */
+function listBuckets(values: LimiterParams): readonly { readonly rate: number; readonly size: number }[] {
+  const { capacity, focus, longestWait, refill } = values
+  if (focus === 'tokenBucket') return [{ rate: refill, size: capacity + (refill * longestWait) / 1000 }]
+  if (focus === 'leakyQueue') return [{ rate: refill, size: capacity + 1 }]
+  return (focus === 'gates' ? listTierLimits(values) : [])
+    .filter(({ algorithm }) => algorithm === 'tokenBucket')
+    .map(({ burst, calls, period }) => ({ rate: (1000 * calls) / period, size: burst }))
+}
+
+/**
+ * The highest even rate that passes if the clock counts whole milliseconds, as in `ngx_http_limit_req_lookup`. The calls
+ * of one millisecond then arrive as a burst, and the gap between two calls is rounded down.
+ */
+const maxRateOf = (values: LimiterParams): number =>
+  Math.min(
+    ...listBuckets(values).map(({ rate, size }) => (size < 2 ? 1000 / Math.ceil(1000 / rate) : 1000 * (size - 1))),
+  )
 
 function describeConcurrency(values: LimiterParams, held: number | undefined): string | false {
   const { concurrencyLimit } = values
@@ -177,10 +211,10 @@ export const breakingPoints: LabBreakingPoints<LimiterParams> = {
       ifNothingBreaks: () => 'The limiter rejected nothing, even in a burst of 10,000 calls.',
       settings: [...settings, 'concurrencyLimit'],
       whyNot,
-      maxHeld: maxBurstOf,
+      maxHeld: (values) => Math.min(maxBurstOf(values), maxWindowBurstOf(values)),
       caveats: (values, held) => [
         describeConcurrency(values, held),
-        SHARING[values.countBy],
+        ...describeSharing(values),
         longestDelayOf(values) > 0 && `Accepted calls can wait for up to ${formatDuration(longestDelayOf(values))}.`,
       ],
       range: () => [1, MAX_BURST],
@@ -211,9 +245,12 @@ export const breakingPoints: LabBreakingPoints<LimiterParams> = {
           values.concurrencyLimit > 0 &&
           'The concurrency limit rejects calls at that rate if they take over ' +
             `${formatDuration((1000 * values.concurrencyLimit) / held)}.`,
-        SHARING[values.countBy],
+        maxRateOf(values) < 0.9 * sustainedRateOf(values) &&
+          'NGINX counts whole milliseconds, so with so small a burst it rejects calls below its rate.',
+        ...describeSharing(values),
         REPLICAS,
       ],
+      maxHeld: maxRateOf,
       isTie: (values, rate) => !sustainsLimit(values) && Math.abs(rate / sustainedRateOf(values) - 1) < MIN_EXCESS,
       range: (values) => [sustainedRateOf(values) / 10, sustainedRateOf(values) * 10],
       testRun(values, rate) {

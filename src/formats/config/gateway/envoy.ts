@@ -43,6 +43,9 @@ function ejection({ outliers, panicThreshold: panic }: Ejection, hosts: number):
   if (!outliers) return { settings: { guard: 'none' }, notices: [] }
   const { errorsInRow, baseEjection, mostEjected, alwaysOne } = outliers
   const isDefault = outliers.interval === 10_000 && outliers.longestEjection === 300_000 && outliers.jitter === 0
+  // An ejection ends only at the next interval. Longer ones overlap more often, and so can leave no backend.
+  const lastsLonger = outliers.interval > 10_000 || outliers.jitter > 0
+  const canEjectAll = mostEjected === 1 || (alwaysOne && hosts === 1)
   return {
     settings: errorsInRow
       ? { guard: 'outlier', errorsInRow, baseEjection, mostEjected, alwaysOne, panic }
@@ -55,8 +58,14 @@ function ejection({ outliers, panicThreshold: panic }: Ejection, hosts: number):
         ['errorsInRow'],
         'This lab also counts 5xx responses as failures. With this file, Envoy ignores a 500 or has a higher threshold for it.',
       ),
-      ...noticeIf(
+      ...blockIf(
+        outliers.isSampled,
+        ['errorsInRow'],
+        'Envoy ejects a backend only some of the times that it reaches consecutive_5xx, so an ejection can take longer.',
+      ),
+      ...blockIf(
         !isDefault,
+        lastsLonger && canEjectAll ? ['baseEjection'] : [],
         'This lab uses an interval of 10 s and a max_ejection_time of 300 s, without max_ejection_time_jitter.',
       ),
       ...(hosts * mostEjected < 1 ? describeEjectionLimit(outliers) : []),

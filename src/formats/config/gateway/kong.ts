@@ -1,3 +1,4 @@
+import { sum } from '../../../base/math.ts'
 import { describeIgnored, recordUsage, trackReads } from '../../syntax/accounting.ts'
 import type { Fields } from '../../syntax/fields.ts'
 import { blockIf } from '../../syntax/notice.ts'
@@ -14,18 +15,23 @@ const algorithms = new Map<unknown, GatewaySettings['balance']>([
 ])
 
 /** Passive checks mark a target unhealthy, and only active checks restore it. Both are off by default. */
-function checks(raw: unknown): GatewayPart {
+function checks(raw: unknown, weights: readonly number[]): GatewayPart {
   const part = (kind: string, state: string) => new FieldReader(fieldOf(raw, kind, state), `${kind}.${state}`)
   const passive = part('passive', 'unhealthy')
+  const passing = part('passive', 'healthy').ignoreIfEqual('successes', 1)
+  const resets = Number(scalarText(fieldOf(raw, 'passive', 'healthy', 'successes'))) > 0
   const down = part('active', 'unhealthy')
   const up = part('active', 'healthy')
   const counts = ['httpFailures', 'tcpFailures', 'timeouts'].map(
     (key) => passive.integer(key, 0) ?? passive.fallback(key, 0),
   )
-  const collectNotices = () => [passive, down, up].flatMap((source) => source.finish())
+  const collectNotices = () => [passive, passing, down, up].flatMap((source) => source.finish())
   if (!counts.some(Boolean))
     return { settings: { guard: 'none' }, notices: ['Passive health checks are off.', ...collectNotices()] }
   const errorsInRow = Math.min(...counts.filter(Boolean))
+  const statuses = passive.list('httpStatuses')?.map(scalarText) ?? ['500']
+  const threshold = Number(scalarText(fieldOf(raw, 'threshold')) ?? 0)
+  const smallestShare = weights.length > 0 ? weights.reduce((a, b) => Math.min(a, b)) / sum(weights) : 0
   const openWait = down.time('interval', 1000) || undefined
   const probesToClose = up.integer('successes', 0) || undefined
   return {
@@ -34,9 +40,20 @@ function checks(raw: unknown): GatewayPart {
       `The health checks are simulated as a circuit breaker that opens after ${errorsInRow} consecutive ` +
         'failures of any kind, the lowest of http_failures, tcp_failures and timeouts.',
       ...blockIf(
-        counts[0] !== errorsInRow,
+        counts[0] !== errorsInRow || !statuses.includes('500'),
         ['errorsInRow'],
-        'With this file, Kong ignores 500 responses or has a higher threshold for them (http_failures).',
+        'With this file, Kong ignores 500 responses or has a higher threshold for them (http_statuses, http_failures).',
+      ),
+      // A limit of 0 disables its counter, and only a counted success clears the failures (`incr_counter`).
+      ...blockIf(
+        !resets,
+        ['errorsInRow'],
+        'Without passive.healthy.successes, a successful request does not reset Kong’s counts, so scattered errors add up.',
+      ),
+      ...blockIf(
+        threshold > 100 * smallestShare,
+        ['errorsInRow'],
+        'Below healthchecks.threshold, Kong rejects every request although some targets are healthy. This lab omits that.',
       ),
       ...blockIf(
         !(openWait && probesToClose),
@@ -54,9 +71,10 @@ function upstream(fields: unknown, defaults: unknown): GatewayPart {
   const targets = itemsOf(source.take('targets')).map(
     (target) => new FieldReader(target, 'target', fieldOf(defaults, 'target')),
   )
-  const health = checks(source.take('healthchecks'))
+  const weights = targets.map((target) => target.integer('weight', 0) ?? target.fallback('weight', 100)).filter(Boolean)
+  const health = checks(source.take('healthchecks'), weights)
   return {
-    weights: targets.map((target) => target.integer('weight', 0) ?? target.fallback('weight', 100)).filter(Boolean),
+    weights,
     settings: { balance: algorithms.get(algorithm), ...health.settings },
     notices: [
       ...noticeIf(!algorithms.has(algorithm), `Ignored the unsupported algorithm ${algorithm}.`),

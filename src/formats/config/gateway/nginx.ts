@@ -116,6 +116,7 @@ function location(scope: NginxScope, route: NginxRoute, servers: number | undefi
       longLived: false,
     },
     notices: [
+      ...(route.notices ?? []),
       ...noticeIf(
         retryDeadline,
         `${directive}_timeout only prevents further retries. This lab also aborts the current attempt.`,

@@ -37,28 +37,39 @@ const GO_RATE_SETTINGS = /^(Set(Limit|Burst)(At)?|(Allow|Reserve|Wait)N|Reserve)
 
 const BUCKET4J_REFILLS = 'refill(Greedy|Intervally)|Refill\\.(greedy|intervally)|Bandwidth\\.simple'
 
-/** Marks the cost of a call as unread unless `method` consumes exactly one token. */
-function reportCost(method: string, tokens = '1'): readonly Notice[] {
-  const problem = `Ignored the ${tokens.slice(0, 60)} tokens of ${method}`
-  const text = `${problem}. Set “Cost per call” to match.`
-  return tokens === '1' || tokens === '' ? [] : [unreadableValue({ problem, settings: ['cost'] }, text)]
+/** Marks the cost of a call as unread if a call of one of the `methods` takes other than one token at this `index`. */
+function reportCost(program: SourceCode, index: number, ...methods: readonly string[]): readonly Notice[] {
+  return methods.flatMap((method) => {
+    const tokens = program.calls(method).find((args) => args[index] && program.evaluate(args[index]) !== 1)?.[index]
+    if (tokens === undefined) return []
+    const problem = `Ignored the ${tokens.slice(0, 60)} tokens of ${method}`
+    return unreadableValue({ problem, settings: ['cost'] }, `${problem}. Set “Cost per call” to match.`)
+  })
 }
 
 /** A bucket consumes from all of its bandwidths, and only if each has enough tokens. */
 function bucket4j(program: SourceCode): readonly LimitEntry[] {
   const capacities = program.calls('capacity|Bandwidth\\.classic|Bandwidth\\.simple')
-  const [cost, wait] = program.calls('tryConsume')[0] ?? []
+  const [, wait] = program.calls('tryConsume')[0] ?? []
   const refills = program.calls(BUCKET4J_REFILLS)
   if (refills.length === 0) return []
-  const unread = [...program.describeUnread(BUCKET4J_SETTINGS), ...reportCost('tryConsume', cost)]
+  const unread = [
+    ...program.describeUnread(BUCKET4J_SETTINGS),
+    ...reportCost(program, 0, 'tryConsume', 'tryConsumeAndReturnRemaining'),
+  ]
+  const spans = program.spans(BUCKET4J_REFILLS)
   const limits = refills.map(([tokens, period], i) => {
     const source = program.source('bucket4j', { tokens, period, capacity: capacities[i]?.[0], wait })
+    const perPeriod = source.number('tokens')
+    const burst = source.number('capacity')
+    // A refill that comes all at once discards what exceeds the capacity.
+    const isAtOnce = /^(refillI|Refill\.i)/.test(program.text.slice(spans[i]?.start, spans[i]?.end))
     return validateRateLimit({
       name: `bandwidth ${i + 1}`,
       kind: 'bucket',
-      limit: source.number('tokens'),
+      limit: isAtOnce && perPeriod && burst ? Math.min(perPeriod, burst) : perPeriod,
       window: source.time('period'),
-      burst: source.number('capacity'),
+      burst,
       maxWait: source.time('wait'),
       notices: [
         ...source.finish(),
@@ -70,7 +81,7 @@ function bucket4j(program: SourceCode): readonly LimitEntry[] {
       ],
     })
   })
-  const sets = findBandwidthChains(program, program.spans(BUCKET4J_REFILLS)).map((chain, i) => ({
+  const sets = findBandwidthChains(program, spans).map((chain, i) => ({
     name: `all bandwidths of bucket ${i + 1}`,
     limits: readableLimits(chain.flatMap((index) => limits[index] ?? [])),
     notices: [],
@@ -83,7 +94,10 @@ function goRate(program: SourceCode): Limits {
   const waits = /\.WaitN?\(\s*\w/.test(program.text)
   const timeout = waits ? program.calls('WithTimeout')[0]?.[1] : undefined
   const limiters = program.calls('rate\\.NewLimiter')
-  const unread = limiters.length > 0 ? program.describeUnread(GO_RATE_SETTINGS) : []
+  const unread =
+    limiters.length > 0
+      ? [...program.describeUnread(GO_RATE_SETTINGS), ...reportCost(program, 1, 'AllowN', 'ReserveN', 'WaitN')]
+      : []
   return limiters.map(([rate = '', burst]) => {
     const source = program.source('NewLimiter', { rate, burst, timeout })
     const every = rate.startsWith('rate.Every')
@@ -111,6 +125,7 @@ function flexible(config: Config, program: SourceCode): readonly LimitEntry[] {
     findInstances(config, /^(BurstyRateLimiter|RateLimiterQueue|RateLimiterUnion)$/)[0]?.classNames ?? []
   const limiters = findInstances(config, /^RateLimiter(?!Queue|Union|Res$)\w+/)
   const unions = limiters.length > 1 ? program.calls('RateLimiterUnion') : []
+  const cost = limiters.length > 0 ? reportCost(program, 1, 'consume') : []
   const united = new Set(unions.flat())
   const limits = limiters.map((limiter) => {
     const isUnited = wrapper === 'RateLimiterUnion' && united.has(limiter.variable ?? '')
@@ -124,6 +139,7 @@ function flexible(config: Config, program: SourceCode): readonly LimitEntry[] {
       shared: source.take('storeClient') !== undefined,
       notices: [
         ...source.finish(),
+        ...cost,
         ...noticeIf(wrapper && !isUnited, `Ignored the ${wrapper} wrapper.`),
         'This library starts a window at a key’s first request. This lab aligns windows to the clock.',
       ],

@@ -97,9 +97,10 @@ function ingressLimits(scope: NginxScope): readonly (RateLimit | ReadFailure)[] 
   })
 }
 
-/** Reads the lowest `limit_conn` of a block, or ingress-nginx's `limit-connections`. */
-function readConcurrency(scope: NginxScope): Pick<RateLimit, 'concurrency' | 'notices'> {
-  const counts = [...scope.lines('limit_conn'), ...scope.lines('limit_connections')].map(
+/** Reads the lowest `limit_conn` of a block and of its `heirs`, or ingress-nginx's `limit-connections`. */
+function readConcurrency(scope: NginxScope, heirs: readonly NginxBlock[]): Pick<RateLimit, 'concurrency' | 'notices'> {
+  const nested = heirs.flatMap(({ set }) => set.get('limit_conn') ?? [])
+  const counts = [...new Set([...scope.lines('limit_conn'), ...scope.lines('limit_connections'), ...nested])].map(
     (line) => new FieldReader({ number: line.split(' ').at(-1) }, 'limit_conn'),
   )
   const limits = counts.flatMap((count) => count.integer('number', 0) || [])
@@ -148,6 +149,7 @@ export function readNginxLimits(config: Config): readonly LimitEntry[] {
   const zones = findZones(blocks)
   const owners = namesByOwner(blocks, routes)
   if (zones.size > 0 && owners.size === 0) return [UNUSED_ZONE]
+  const heirs = Map.groupBy(blocks, (block) => findDirectiveOwner(block, 'limit_req'))
   const ingresses = routes
     .filter(({ annotations }) => annotations)
     .map(({ block, aliases = [] }) => [block, aliases] as const)
@@ -155,7 +157,7 @@ export function readNginxLimits(config: Config): readonly LimitEntry[] {
   return selection.putDefaultFirst(entries).flatMap(({ block, names }) => {
     const scope = new NginxScope(block)
     const limits = readScopeLimits(scope, zones)
-    const { concurrency, notices } = readConcurrency(scope)
+    const { concurrency, notices } = readConcurrency(scope, heirs.get(block) ?? [])
     const ignored = [...notices, ...scope.finish()]
     // Ignore a wildcard include in the block that defines the zones, such as `conf.d/*.conf`: it holds other servers.
     const missingFile = scope

@@ -5,7 +5,7 @@ import { blockIf, type Notice } from '../../syntax/notice.ts'
 import { collectNested, FieldReader, fieldOf, findObjectsWith, itemsOf, scalarText } from '../../syntax/source.ts'
 import { noticeIf } from '../config.ts'
 import { type EnvoyRoute, findEnvoyRoutes, scopesOfRoute } from '../envoy-routes.ts'
-import { readResilience4jModule, readSpringSettings } from '../spring.ts'
+import { ADDED_TIME_LIMITER, addsTimeLimiter, readResilience4jModule, readSpringSettings } from '../spring.ts'
 import type { CallPolicy, DeferredPolicy, RetryConditions } from './policy.ts'
 
 const asArray = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
@@ -93,11 +93,20 @@ function readGrpc(config: Fields): readonly CallPolicy[] {
   })
 }
 
+/** Reports a retry budget that differs from the lab's. One that allows more retries could prevent a recovery. */
+const reportBudget = (differs: boolean, allowsMore: boolean, text: string): readonly Notice[] =>
+  blockIf(differs, allowsMore ? ['budget'] : [], text)
+
 function throttlingNotices(value: unknown): readonly Notice[] {
   if (!isFields(value)) return []
   const { maxTokens, tokenRatio } = value
   const isDefault = Number(maxTokens ?? 10) === 10 && Number(tokenRatio ?? 0.1) === 0.1
-  return isDefault ? [] : ['This lab simulates retryThrottling with maxTokens 10 and tokenRatio 0.1.']
+  const allowsMore = Number(maxTokens) > 10 || Number(tokenRatio) > 0.1
+  return reportBudget(
+    !isDefault,
+    allowsMore,
+    'This lab simulates retryThrottling with maxTokens 10 and tokenRatio 0.1.',
+  )
 }
 
 const wordsOf = (list: unknown): readonly string[] => (typeof list === 'string' ? list.trim().split(/\s*,\s*/) : [])
@@ -229,14 +238,19 @@ function readEnvoyBudget(cluster: Fields | undefined): Pick<CallPolicy, 'budget'
   if (budget === undefined) {
     const max = numberAt(fieldOf(limits, 'maxRetries'), 3)
     const unlimited = max >= 100
-    const notices = noticeIf(max !== 3, `A max_retries of ${max} is simulated as ${unlimited ? 'no limit' : 3}.`)
+    const notices = reportBudget(
+      max !== 3,
+      max > 3 && !unlimited,
+      `A max_retries of ${max} is simulated as ${unlimited ? 'no limit' : 3}.`,
+    )
     return { budget: unlimited ? 'none' : 'maxRetries', notices }
   }
   const percent = numberAt(fieldOf(budget, 'budgetPercent', 'value'), 20)
-  const isDefault = percent === 20 && numberAt(fieldOf(budget, 'minRetryConcurrency'), 3) === 3
+  const minimum = numberAt(fieldOf(budget, 'minRetryConcurrency'), 3)
   const simulated = percent === 10 ? '10% of the requests in the last 10 s' : '20% of active calls, with a minimum of 3'
-  const notices = noticeIf(
-    !isDefault,
+  const notices = reportBudget(
+    percent !== 20 || minimum !== 3,
+    percent > 20 || minimum > 3,
     `The retry_budget (budget_percent, min_retry_concurrency) is simulated as ${simulated}.`,
   )
   return { budget: percent === 10 ? 'sre' : 'envoy', notices }
@@ -299,17 +313,31 @@ function resilience4jBackoff(retry: FieldReader): Pick<CallPolicy, 'backoff' | '
   return { backoff: Math.round(wait / mean), backoffKind: kind, notices }
 }
 
+const CLIENT_TIMEOUT_KEY = /(?:^|\.)(?:read|response|socket)-?timeout$/i
+
+/** Lists the read timeouts of a Spring file's clients, such as Feign's. A bare number is in milliseconds. */
+function listClientTimeouts(value: unknown): readonly { readonly key: string; readonly time: Millis }[] {
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value).flatMap(([key, item]) => {
+    const time = CLIENT_TIMEOUT_KEY.test(key) ? new FieldReader({ item }, key).time('item', 1) : undefined
+    return time ? [{ key, time }] : listClientTimeouts(item)
+  })
+}
+
 /** Reads resilience4j Spring settings. The retry wraps the time limiter, so each attempt has its own timeout. */
-function readResilience4j(documents: readonly unknown[]): readonly CallPolicy[] {
+function readResilience4j(documents: readonly unknown[], text: string): readonly CallPolicy[] {
   const spring = readSpringSettings(documents, 'resilience4j')
   const limiters = readResilience4jModule(spring, 'timelimiter')
   const retries = readResilience4jModule(spring, 'retry')
+  const added = addsTimeLimiter(text) ? {} : undefined
   const retryNames = new Set(retries.names)
   const names = [...new Set([...retries.names, ...limiters.names])]
+  const [client] = names.length > 0 ? listClientTimeouts(documents).toSorted((a, b) => a.time - b.time) : []
   return names
     .toSorted((a, b) => Number(a === 'default') - Number(b === 'default'))
     .map((name) => {
-      const limited = limiters.settingsOf(name)
+      const stated = limiters.settingsOf(name)
+      const limited = stated ?? added
       const retried = retries.settingsOf(name)
       const limiter = new FieldReader(limited, 'timelimiter')
       const retry = new FieldReader(retried, 'retry')
@@ -320,10 +348,11 @@ function readResilience4j(documents: readonly unknown[]): readonly CallPolicy[] 
       const retryCount = retried ? (retry.integer(attemptsKey, 1) ?? 3) - 1 : 0
       const backoff = retried ? resilience4jBackoff(retry) : undefined
       const cancels = limiter.flag('cancelRunningFuture')
+      const perTryTimeout = limited ? (limit ?? limiter.defaultFor('timeoutDuration', 1000)) : undefined
       return {
         name,
         totalTimeout: undefined,
-        perTryTimeout: limited ? (limit ?? limiter.defaultFor('timeoutDuration', 1000)) : undefined,
+        perTryTimeout,
         retries: retry.defaultFor(attemptsKey, retryCount),
         ...backoff,
         budget: 'none',
@@ -334,18 +363,24 @@ function readResilience4j(documents: readonly unknown[]): readonly CallPolicy[] 
           ...limiter.finish(),
           ...retry.finish(),
           ...spring.notices,
+          ...noticeIf(!stated && added, ADDED_TIME_LIMITER),
           ...noticeIf(
             retried && !retryNames.has(name),
             `${name} has no retry instance, so the default retry config was used.`,
           ),
           ...(backoff?.notices ?? []),
+          ...blockIf(
+            client && client.time < (perTryTimeout ?? Infinity),
+            ['callTimeout'],
+            `${client?.key.slice(-60)} may end these calls before any time limiter does.`,
+          ),
         ],
       }
     })
 }
 
-/** Reads the policy of every route or method in any supported format, in document order. */
-export function readCallPolicies(documents: readonly unknown[]): readonly (CallPolicy | DeferredPolicy)[] {
+/** Reads the policy of every route or method in any supported format, in document order. `text` has no comments. */
+export function readCallPolicies(documents: readonly unknown[], text = ''): readonly (CallPolicy | DeferredPolicy)[] {
   const clusters = new Map(
     findObjectsWith(documents, 'circuitBreakers', 'connectTimeout', 'loadAssignment').map((cluster) => [
       cluster['name'],
@@ -362,5 +397,5 @@ export function readCallPolicies(documents: readonly unknown[]): readonly (CallP
     if (fields['kind'] === 'HTTPRoute' || fields['kind'] === 'GRPCRoute') return readGatewayRoute(fields)
     return undefined
   })
-  return [...routes, ...envoy, ...readResilience4j(documents)]
+  return [...routes, ...envoy, ...readResilience4j(documents, text)]
 }

@@ -53,6 +53,7 @@ function readRoute(route: NginxRoute, upstream: ReturnType<typeof readUpstream> 
     budget: 'none',
     ...(upstream?.hasOtherServers && { hasOtherServers: true }),
     notices: [
+      ...(route.notices ?? []),
       `${module}_read_timeout applies between two reads. This lab applies it to the whole response.`,
       ...noticeIf(
         !upstream && !annotations,

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { blockIf, describeFailures, type Notice } from '../../syntax/notice.ts'
+import { SourceCode } from '../../syntax/program.ts'
 import { findBreakers } from '../breakers.ts'
 import { selectEntry } from '../choose.ts'
 import { findClusters, readEjection } from '../cluster.ts'
@@ -43,7 +44,8 @@ export async function readCallPolicy(
   const read = await parseConfig(extractConfig(text))
   if ('failed' in read) return read
   const proxies = readNginxPolicies(read)
-  const policies = [read.documents, ...(read.otherApplications ?? [])].flatMap((own) => readCallPolicies(own))
+  const code = new SourceCode(read.text).text
+  const policies = [read.documents, ...(read.otherApplications ?? [])].flatMap((own) => readCallPolicies(own, code))
   const all = [...proxies, ...(proxies.length > 0 ? [] : clients), ...policies]
   if (all.length === 0 && read.documents.length === 0 && read.errors[0])
     return { ...read.errors[0], unrecognized: true }
