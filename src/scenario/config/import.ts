@@ -170,9 +170,13 @@ async function readText(
   const damage = await findDamagedFile(input)
   if (damage) return { failed: damage, cause: 'content' }
   const hasManifests = input.length <= DEFAULT_MAX_LENGTH && /^kind:/m.test(input)
-  const { text, notices } = hasManifests
+  const { text: resources, notices } = hasManifests
     ? await (await import('../../formats/syntax/patches.ts')).withoutPatches(input)
     : { text: input, notices: [] }
+  const { text, notices: misplaced } =
+    importers.some(({ group }) => group === 'mechanism') && /resilience4j|methodConfig|\bkind\W?:/.test(resources)
+      ? await (await import('../../formats/syntax/misplaced.ts')).withoutMisplacedKeys(resources)
+      : { text: resources, notices: [] }
   const overlays = describeOverlays(input)
   const exceeded = importers.map(limitOf).filter((limit) => text.length > limit)
   const results = await Promise.all(
@@ -195,7 +199,10 @@ async function readText(
   if (imported.length > 0 && !isPastLimit)
     return imported.map((result) => ({
       ...result,
-      notices: capNotices([...overlays, ...fileNotices, ...notices, ...result.notices].map(shortened), NOTICE_LIMIT),
+      notices: capNotices(
+        [...misplaced, ...overlays, ...fileNotices, ...notices, ...result.notices].map(shortened),
+        NOTICE_LIMIT,
+      ),
     }))
   const failures = results.filter((result) => 'failed' in result)
   const rejection =
@@ -208,7 +215,8 @@ async function readText(
     }
   if (exceeded.length > 0) return { failed: sizeLimitNotice(Math.max(...exceeded)), cause: 'size' }
   const diagnosis = await (await import('../../formats/syntax/diagnosis.ts')).diagnoseText(text)
-  if (diagnosis) return { failed: diagnosis, cause: 'syntax' }
+  const syntaxError = diagnosis ?? misplaced[0]
+  if (syntaxError) return { failed: shortened(syntaxError), cause: 'syntax' }
   if (overlays[0]) return { failed: shortened(overlays[0]), cause: 'format' }
   if (listsOtherFolders(text))
     return {

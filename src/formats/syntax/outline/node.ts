@@ -17,6 +17,8 @@ export interface OutlineNode {
    */
   readonly key: string
   readonly children: OutlineNode[]
+  /** The offset of a YAML key or a property in the text. Of a dotted key, only the last part has it. */
+  readonly keyAt?: number
   /** The node's parsed value. For a leaf, it is a scalar. */
   readonly value?: unknown
   /** The position of a leaf's value in the text, without its quotes. */

@@ -22,6 +22,7 @@ export function outlineProperties(text: string, span: Span): readonly OutlineNod
     const value = written.trimEnd()
     descend(roots.at(-1)!, parts.slice(0, -1), add).children.push({
       key: parts.at(-1)!,
+      keyAt: start,
       children: [],
       value,
       literal: { start: end - written.length, end: end - written.length + value.length },

@@ -75,7 +75,8 @@ export function outlineYaml(
           const all = spell(keys)
           return file.addTo(node, nest([all.slice(0, parts.length).join('.'), ...all.slice(parts.length)], value))
         })
-        parent.children.push({ ...outlineValue(parts.at(-1)!, item.value, isDotted, file.startOf(item)), removal })
+        const keyAt = file.startOf(item)
+        parent.children.push({ ...outlineValue(parts.at(-1)!, item.value, isDotted, keyAt), keyAt, removal })
       }
       return own
     }
