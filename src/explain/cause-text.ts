@@ -83,7 +83,7 @@ function tellConfirmedCauses(
 
 /**
  * Words the main cause and a second one: `Also, you pressed “Fail a zone”, which does harm even by itself.`
- * That clause holds whether the main cause masked the second, or the second did most of the harm.
+ * If the second added nothing to this run's harm, it only “would do harm by itself”.
  */
 function tellBothCauses(source: CauseSource, causes: ConfirmedCauses & SecondCause): ToldActions {
   const { added, controls, harm, isAlone, uses } = causes
@@ -92,9 +92,8 @@ function tellBothCauses(source: CauseSource, causes: ConfirmedCauses & SecondCau
   const harmful = tellConfirmedCauses(source, isShared && causes.cause ? { ...causes, harm: undefined } : causes)
   if (harmful && isShared && !causes.cause) return { harmful }
   // Quote no amount for a run with only this action, because the user cannot open that run to check it.
-  const second = isAlone
-    ? `${tell(source, [uses])}, which does harm${harmful ? ' even by itself' : ''}.`
-    : `${tell(source, [uses], [added])}.`
+  const effect = causes.isRedundant ? 'would do harm by itself' : `does harm${harmful ? ' even by itself' : ''}`
+  const second = isAlone ? `${tell(source, [uses])}, which ${effect}.` : `${tell(source, [uses], [added])}.`
   // The main sentence introduces its negligible actions with “also”.
   const link = causes.negligibleControls?.length ? 'Separately' : 'Also'
   return { harmful, second: harmful ? introduce(precedes(uses, controls) ? 'Earlier' : link, second) : second }

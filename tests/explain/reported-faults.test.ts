@@ -232,6 +232,18 @@ test.each<[string, string, Partial<Record<'caption' | 'story' | 'why', RegExp>>,
     /by itself/,
   ],
   [
+    'a second cause that added nothing to this run is told as a possibility',
+    'thundering-herd/play?acts=3807:ttl=3000;4175:ttl=180000;5530:clients=3;7038:stampede;9804:recomputeTime=700;' +
+      '13681:recomputeTime=100&at=22274',
+    { why: /“Recompute time”.*which would do harm by itself/ },
+  ],
+  [
+    'one request in flight is no harm',
+    'feedback-loops/play?arrivalRate=1.417&peakPeriod=600000&late=limit&actsAfter=60000&timeout=60000&' +
+      'acts=396960:pause;721440:arrivalRate=3.5;738480:arrivalRate=7.833;754680:arrivalRate=10&at=1639260',
+    { why: /no (clear|lasting) harm/ },
+  ],
+  [
     'a second cause that added to the harm is not told as a mere possibility',
     'health-checks/play?acts=9662:readyFall=4;10311:readyFall=6;10968:readyFall=7;11635:readyFall=9;12065:readyFall=12;' +
       '19575:arrivalRate=40;20028:arrivalRate=400;27132:hang;29917:dbDown&at=49626',

@@ -3,6 +3,7 @@
 
 import type { Difference } from '../../contract/display/differences.ts'
 import type { Cause } from '../../contract/explanation.ts'
+import { toFailuresKey } from '../../contract/without.ts'
 import type { ControlUses } from '../act-history.ts'
 import { type Amounts, type Criterion, compare, findRemovedShare, MAJORITY, OCCURRENCES } from '../effect.ts'
 import { isHarm, listWeighedFigures, type NamedFigure, prefer } from '../figures.ts'
@@ -335,7 +336,8 @@ function weighSecondCause(
     if (!harm || !explainsRun || harm.gap < MIN_ADDED * harm.own) continue
     const added = isAlone ? harm : withContributor(replays, harm, uses)
     if (!added) continue
-    return { kind: 'second', uses, added, isAlone: isAlone && allBut(replays, uses).acts.length > 0 }
+    const isRedundant = (without({ acts: uses })?.total[harm.key] ?? 0) >= (actual.total[harm.key] ?? 0)
+    return { kind: 'second', uses, added, isRedundant, isAlone: isAlone && allBut(replays, uses).acts.length > 0 }
   }
   return undefined
 }
@@ -349,18 +351,27 @@ export function isHarmless(replays: ReplaySet, criteria: readonly Criterion[], k
   const removal = allBut(replays, kept)
   const undisturbed = without(removal)
   if (!lab.play || !undisturbed || removal.acts.length === 0) return false
-  const isInDoubt = ({ figure, key }: Criterion): boolean =>
-    isHarm(figure) && (undisturbed.total[key] ?? 0) < (1 - MIN_ADDED) * (actual.total[key] ?? 0)
+  function isInDoubt({ figure, key }: Criterion): boolean {
+    const counted = figure.failures ? toFailuresKey(key) : key
+    return isHarm(figure) && (undisturbed?.total[counted] ?? 0) < (1 - MIN_ADDED) * (actual.total[counted] ?? 0)
+  }
   const isWorse = (each: Criterion): boolean => !each.figure.isInternal && weigh(replays, each, removal) > 0
   return !criteria.some(isInDoubt) && !criteria.some(isWorse)
 }
 
 /**
  * Lowers each metric's noise margin to 1 if no action has been blamed yet, as even a small harm is then worth
- * reporting.
+ * reporting. Of unserved requests, only the failures get that margin, because one request in flight is no harm.
  */
-export const relaxMargins = (criteria: readonly Criterion[], { controls }: ConfirmedCauses): readonly Criterion[] =>
-  controls.length > 0 ? criteria : criteria.map((each) => ({ ...each, figure: { ...each.figure, margin: 1 } }))
+export function relaxMargins(criteria: readonly Criterion[], { controls }: ConfirmedCauses): readonly Criterion[] {
+  if (controls.length > 0) return criteria
+  return criteria.flatMap((each) => {
+    const { figure, key } = each
+    return figure.failures
+      ? [each, { ...each, key: toFailuresKey(key), figure: { ...figure.failures, margin: 1 } }]
+      : { ...each, figure: { ...figure, margin: 1 } }
+  })
+}
 
 /** Of the sliders and buttons that are not blamed yet, finds the one that did the most important harm in a period. */
 export function findSecondCause(
