@@ -69,15 +69,15 @@ function capacityFor(values: ScalingParams): number {
 }
 
 /**
- * Returns the settings that start an HPA with the fleet at which it settles. A manifest's `replicas` can be far larger,
- * and the HPA would keep those pods for the minutes in which a test run's load rises.
+ * Returns the settings that start an HPA with no more pods than it keeps at the usual load. A manifest's `replicas` can
+ * be far larger, and the HPA would keep those pods for the minutes in which a test run's load rises.
  */
 function withSettledFleet(values: ScalingParams): Partial<ScalingParams> {
-  const { capacity, hpaOnCpu, hpaOnRequests, hpaRequests, maxInstances, policy, rate } = values
+  const { capacity, hpaOnCpu, hpaOnRequests, hpaRequests, policy, rate, startInstances } = values
   if (policy !== 'hpa') return {}
   const forRequests = hpaOnRequests ? Math.ceil(rate / hpaRequests) : 0
   const forCpu = hpaOnCpu || !hpaOnRequests ? instancesAtRest(values, capacity) : 0
-  return { startInstances: Math.min(maxInstances, Math.max(fleetAtRest(values), forCpu, forRequests)) }
+  return { startInstances: Math.min(startInstances, Math.max(fleetAtRest(values), forCpu, forRequests)) }
 }
 
 const fleetAtRest = ({ minInstances }: ScalingParams): number => Math.max(1, minInstances)
