@@ -1,6 +1,6 @@
 // Chooses the run with which the walkthrough's last step compares the user's incident, such as the same run without the
 // breaker. `scenario/comparison.ts` words the verdict.
-import type { Millis } from '../base/units.ts'
+import { formatEventTime, type Millis } from '../base/units.ts'
 import type { LabComparison } from '../contract/comparison.ts'
 import { getComparisonSpec } from '../contract/comparison-spec.ts'
 import { labOf } from '../contract/derive.ts'
@@ -249,7 +249,9 @@ export function* findAnswer(catalogLab: AnyLab, declared: LabComparison, inciden
   // Just after an action, the runs may only look alike because it is too early, so advise the reader to play on.
   const sinceAction = incident.to - Math.max(incident.from, acts.at(-1)?.at ?? 0)
   const isEarly = kind === 'noGain' && period.end === 'open' && sinceAction < EARLY * playSpeedOf(catalogLab)
-  const advice = isEarly ? ' Play on.' : ''
+  // A comparison waits for the recovery only so long. If the user has played further, their own totals are higher.
+  const isCutShort = period.to < incident.to && (period.end === 'own' || period.end === 'both')
+  const advice = isEarly ? ' Play on.' : isCutShort ? ` This counts up to ${formatEventTime(period.to)}.` : ''
   const { verdict } = judgeComparison(nameOverdue(pair), pair, { fits: (each) => fitsBeat(each + advice) })
   const text = appendFitting(verdict.text + advice, describePurpose(pair))
   const time = findDifference(pair, incident.to) ?? incident.to

@@ -47,6 +47,14 @@ test.each([
   expect(await (await tell(address)).askEnding()).toMatch(ending),
 )
 
+test('a comparison that stopped waiting before the present says how far it counts', async () => {
+  const { askEnding } = await tell(
+    'backpressure/play?offered=0.083&serviceTime=4800&feedbackDelay=18000&' +
+      'acts=392400:stop;603480:burst(items=21);954780:heal&at=1586700',
+  )
+  expect(await askEnding()).toMatch(/This counts up to 17:00\.7\./)
+})
+
 test('a comparison of settings does not end on the mechanism’s purpose', async () => {
   const { askEnding } = await tell(
     'deployment-controller/play?acts=86200:failureLimit=19;112900:breakVersion&at=220000',
@@ -236,6 +244,12 @@ test.each<[string, string, Partial<Record<'caption' | 'story' | 'why', RegExp>>,
     'thundering-herd/play?acts=3807:ttl=3000;4175:ttl=180000;5530:clients=3;7038:stampede;9804:recomputeTime=700;' +
       '13681:recomputeTime=100&at=22274',
     { why: /“Recompute time”.*which would do harm by itself/ },
+  ],
+  [
+    'a fault is not blamed for requests that the service time alone makes slow',
+    'api-gateway/play?arrivalRate=0.8&tryTimeout=10000&timeout=30000&serviceTime=2000&acts=149280:break&at=158970',
+    { why: /slow because the work itself takes long/ },
+    /slow because backend/,
   ],
   [
     'one request in flight is no harm',

@@ -22,8 +22,7 @@ const SLOW_DRAG: Millis = 3000
 
 /** Says what came before an incident's first action: `The run had shown trouble even before any action.` */
 export function tellEarlierUnhealthyPeriod({ opening, preceded }: IncidentFacts): string | undefined {
-  if (preceded !== 'unhealthy')
-    return preceded && 'This leaves out an earlier incident, except in the final comparison.'
+  if (preceded !== 'unhealthy') return preceded && 'This leaves out an earlier incident.'
   return isCalm(opening)
     ? 'The run had shown trouble even before any action.'
     : `Even before any action: ${opening.title}`

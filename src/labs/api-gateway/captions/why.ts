@@ -18,6 +18,15 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, GatewayW
 const blame = (effect: string, reasons: readonly Reason<typeof params>[], { present }: GatewayWhyContext) =>
   blameReasons(effect, reasons, present.params)
 
+/** Blames the backends' faults for slow requests, unless the service time alone makes a request slow. */
+function blameSlowness(run: Parameters<typeof listPoolReasons>[0], context: GatewayWhyContext) {
+  const work: Reason<typeof params> = {
+    clause: 'the work itself takes long',
+    blames: [{ setting: 'serviceTime', harmless: params.serviceTime.default }],
+  }
+  return blame('Requests were slow', run.params.serviceTime > SLOW_THRESHOLD ? [work] : listPoolReasons(run), context)
+}
+
 const sharing = { address: 'for each address', user: 'for each user', global: 'for all clients together' }
 
 /** Blames the senders that drained a stage's bucket, and states its limit. A learner's class has none. */
@@ -58,7 +67,7 @@ function toEvidence(title: string, requests: readonly GatewayRequest[]): Decisio
 export const explanations = [
   explainCaption(idle, () => ({ rule: 'A request counts only once the gateway has responded to it.' })),
   explainCaption(slow, (_, context) => ({
-    ...blame('Requests were slow', listPoolReasons(context.present), context),
+    ...blameSlowness(context.present, context),
     rule:
       `A request counts as slow above ${formatDuration(SLOW_THRESHOLD)}, ` +
       (context.present.params.serviceTime > SLOW_THRESHOLD
@@ -133,7 +142,7 @@ export const explanations = [
     }),
   }),
   defineEvent([users.slows], {
-    reasoning: (_, context) => blame('Requests were slow', listPoolReasons(context), context),
+    reasoning: (_, context) => blameSlowness(context, context),
   }),
   defineEvent([...Object.values(gates), ...Object.values(tries)], {
     evidence: ({ part }, { world }) =>
