@@ -11,6 +11,7 @@ import { formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, getParam, type ParamValues } from '../contract/param.ts'
 import { isSystem } from '../contract/system/lab.ts'
+import { findSelector } from '../contract/timeline.ts'
 import type { ComparisonSpec } from '../contract/without.ts'
 import { withoutEpisode } from './episode-edits.ts'
 import { nameEpisode } from './episode-text.ts'
@@ -94,7 +95,8 @@ export const listEnabledMechanisms = (
 /**
  * Builds the run without the mechanism: "Without the breaker from 00:02.0". It keeps the mechanism until `from`, so
  * that both runs are in the same state then. A design, or a setting that restarts the run, cannot change partway, and
- * is removed from time 0.
+ * is removed from time 0. So is a strategy that runs side by side with others: each has its own totals, so a switch
+ * would subtract one strategy's total at `from` from another's at the end.
  */
 function removeMechanism(lab: AnyLab, scenario: Scenario, from: Millis, time: Millis): Derived {
   const { act, name: nameOf } = lab.play!.without
@@ -107,7 +109,9 @@ function removeMechanism(lab: AnyLab, scenario: Scenario, from: Millis, time: Mi
     paramsAt(lab, { ...each, acts: each.acts.filter(isEarlier) }, from),
   )
   const set = differingFrom(off!, own!)
-  if (Object.keys(set).some((key) => getParam(lab, key).restarts || getParam(lab, key).replays)) return run
+  const isFixed = (key: string): boolean =>
+    Boolean(getParam(lab, key).restarts || getParam(lab, key).replays) || key === findSelector(lab)
+  if (Object.keys(set).some(isFixed)) return run
   const removal = [...(Object.keys(set).length > 0 ? [{ at: from, set }] : []), ...(act ? [{ at: from, do: act }] : [])]
   const acts = [...scenario.acts.filter(isEarlier), ...removal, ...whole.acts.filter((each) => !isEarlier(each))]
   // Leave the time out of the title if it is that of the first action, because nothing earlier is compared.

@@ -136,6 +136,13 @@ test.each([
   })
 })
 
+test('a strategy that runs beside others is compared with the other’s own totals over the period', async () => {
+  const link = 'push-or-pull/play?pullEvery=10000&latency=3000&acts=88000:loss=0.2&at=135000'
+  const [late, whole] = await Promise.all([88_000, 0].map((from) => compare(link, { kind: 'without', from })))
+  expect(late!.outcomes[1].figures['outOfSync']).toBeGreaterThan(3000)
+  expect(late!.outcomes[1].figures).toEqual(whole!.outcomes[1].figures)
+})
+
 test('a lab that offers no way back restores Play’s values', () => {
   const { lab, scenario } = read('distributed-lock/play?fencing=none')
   const { params } = resolveOtherRun(
