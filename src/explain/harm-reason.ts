@@ -39,7 +39,8 @@ export function* tellHarmReason(
 ): Generator<number, string | undefined> {
   const { controls, kind, negligibleControls = [] } = investigation.causes
   const tested = controls.flat().filter((act) => !negligibleControls.flat().includes(act))
-  const worst = kind === 'tooFarBack' ? incident?.harm?.worst?.position : undefined
+  // The most important harm, even if a lesser one is still rising.
+  const worst = kind === 'tooFarBack' ? findFastest(incident?.harm?.risen[0]?.rises ?? [])?.position : undefined
   const position = tested.length > 0 ? findFastestHarm(recorded, investigation, tested) : worst
   if (!position) return undefined
   const inForce = investigation.episodes.filter((episode) => isInForce(episode, position.time))

@@ -5,6 +5,7 @@ import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
 import { openLink, playForBeats } from '../../explain/ask-beats.ts'
 import { askWhy, openPlay } from '../../explain/play.ts'
+import { readLinkTexts } from '../link-texts.ts'
 import { readToldText } from '../told-text.ts'
 
 test.each([
@@ -49,4 +50,11 @@ test('the regular reads are not blamed for the failures of a stampede that outnu
   )
   const { why } = (await playForBeats(lab, scenario, time)).handle({ id: 0, kind: 'why' })
   expect(why!.reasoning!.join(' ')).toContain('Reads failed because every client read the key at once.')
+})
+
+test('Why gives the reason for failed reads, although a lesser harm is still rising', async () => {
+  const { why } = await readLinkTexts(
+    '#/thundering-herd/play?acts=3300:ttl=12000;4600:clients=40000;6300:stampede;8700:recomputeTime=600&at=19341',
+  )
+  expect(why).toContain('During the incident: Many readers needed a refresh because every client read the key at once.')
 })
