@@ -114,7 +114,7 @@ export const acts = {
     flag: 'zone failed',
     done: 'took down a zone',
     happened: 'a zone failed',
-    meaning: 'About half of the instances, the servers that share the load, are in it.',
+    meaning: 'About half of the instances, the servers that share the load, crash. Serving ones go first.',
     object: 'instances',
     args: {
       share: {

@@ -23,8 +23,11 @@ const { onCaption, onEvent, onState } = createBeatRules<typeof params, ScalingWo
 
 /** Requests count as failing for this long after one has, in milliseconds. */
 const FAILING = 10_000
+/** Up to this many slow requests can be chance, so an outcome leaves them out. */
+const FEW_SLOW = 100
 
 const countFailed = ({ traffic }: Run['world']): number => traffic.refused + traffic.gaveUp
+const countSlow = ({ latency, traffic }: Run['world']): number => traffic.served - latency.fast
 const isFailing = (run: Run): boolean =>
   countFailed(run.world) > countFailed(run.before) && run.now - run.world.traffic.failedAt < FAILING
 
@@ -83,8 +86,10 @@ function describeFleet(run: Run): string {
 function describeLosses(run: Run): string {
   const failed = countFailed(run.world) - countFailed(run.before)
   const late = overdue.count(run.world, run.params, run.now)
-  return late > 1
-    ? `${formatCount(failed + late, 'requests')} are overdue, or have failed ${run.period}.`
+  if (late > 1) return `${formatCount(failed + late, 'requests')} are overdue, or have failed ${run.period}.`
+  const slow = Math.round(countSlow(run.world) - countSlow(run.before))
+  return failed === 0 && slow > FEW_SLOW
+    ? describeTotal(run, slow, 'requests', 'been slow')
     : describeTotal(run, failed, 'requests', 'failed')
 }
 
@@ -118,7 +123,7 @@ function describeShortage(run: Run, obstacle?: string): string {
   if (ready + warming === run.params.maxInstances) return `${describeFleet(run)}, the maximum`
   if (isInLongCooldown(run)) return `The cooldown of ${formatDuration(cooldown)} blocks scaling`
   const needed = Math.ceil(offered / capacityOf(1, run.params))
-  const gap = `It needs ${formatCount(needed, 'instances')} and has ${ready + warming}`
+  const gap = `It needs ${formatCount(needed, 'instances')} and has ${ready + warming} serving`
   if (run.params.crashRate > 0 && run.since(decision.crashes) > 1) return `${gap}, and crashes continue`
   if (starting > 0) return `${gap}, with more starting`
   return obstacle ? capitalize(obstacle) : gap
@@ -203,7 +208,8 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
           },
       ),
       onEvent([decision.crashes], { role: 'harm', object: 'instances', row: 'response' }, (_, run) => {
-        const { ready, warming } = readService(run)
+        const { pending, ready, starting, warming } = readService(run)
+        const fleet = formatCount(ready + warming + starting + pending, 'instances')
         const isEmpty = ready + warming === 0
         // With nothing serving, the crash may have hit an instance that was only starting, or none at all.
         return (
@@ -212,7 +218,7 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
             text:
               (isEmpty
                 ? 'After a **crash**, no instance is serving. '
-                : `A **crash** left ${formatCount(ready + warming, 'instances')} to carry the whole load. `) +
+                : `A **crash** left ${ready + warming} of ${fleet} to carry the whole load. `) +
               'Replacements start automatically, but that takes time.',
           }
         )

@@ -40,3 +40,13 @@ test('a step from before a crash is not told after it', async () => {
     expect(caption.text).not.toMatch(/crash.*scaled up/)
   }
 })
+
+test('an outcome without failures counts the slow requests', async () => {
+  const { outcome } = await readLinkTexts('#/autoscaling/play?acts=30000:outage&at=90000')
+  expect(outcome.text).toMatch(/\d,\d{3} requests have been slow since this fault\.$/)
+})
+
+test('counts of instances say whether they include those that are starting', async () => {
+  const { story } = await readLinkTexts('#/autoscaling/play?acts=30000:rate=2800;73000:outage&at=75000')
+  expect(story).toMatch(/has 5 serving, with more starting.*left 1 of 7 instances/)
+})
