@@ -42,9 +42,10 @@ const readLag = ({ now, params, world }: AnyRun): number => lag.read(world, para
 
 /** Polling helps if it makes up for a change that push missed. Otherwise each change only waits for a poll. */
 const judgeLag: Judge = ({ at, other, own, scenario }) => {
-  const before = readLag(at(scenario.acts[0]!.at - 1))
-  const pulled = readLag(own) - before
-  const pushed = readLag(other) - before
+  const { now, params, world } = at(scenario.acts[0]!.at - 1)
+  // Each fleet has its own total from before the fault.
+  const pulled = readLag(own) - lag.read(world, params, now)
+  const pushed = readLag(other) - lag.read(world, other.params, now)
   if (Math.abs(pulled - pushed) < marginOf(lag, pulled, pushed)) return ['noGain']
   return pulled < pushed ? ['gain'] : ['harm', 'waits for a successful poll']
 }
