@@ -50,7 +50,7 @@ export interface SecondCause {
   readonly uses: ControlUses
   readonly added: Harm
   readonly isAlone: boolean
-  /** Whether this run has just as much of that harm without the control, so that only the replay shows its harm. */
+  /** Whether this run has nearly as much of that harm without the control, so that only the replay shows its harm. */
   readonly isRedundant: boolean
 }
 

@@ -25,6 +25,8 @@ import { COMPARABLE, measureShare, withContributor } from './shares.ts'
 export const MIN_ADDED = 0.25
 /** A control is negligible if its harm is at most this fraction of the most harmful control's. */
 const NEGLIGIBLE = 0.05
+/** A replay with this multiple of the run's harm is no account of that run. */
+const FAR_MORE = 4
 /**
  * If there is another cause, load is blamed too only if it rose by more than this factor, or if its harm exceeds this
  * multiple of the metric's noise margin.
@@ -132,6 +134,10 @@ export function listSufficient(replays: ReplaySet, criterion: Criterion): readon
   if (weigh(replays, criterion, allBut(replays)) < criterion.needed) return []
   const sufficient = rankControls(replays, criterion).filter((uses) => {
     const others = allBut(replays, uses)
+    // As for a second cause, a replay with far more harm shows what the other actions prevented, not what happened.
+    const [alone = 0, own = 0] = [without(others), replays.actual].map((run) => run?.total[criterion.key])
+    if (isHarm(criterion.figure) && alone > FAR_MORE * own && weigh(replays, criterion, { acts: uses }) <= 0)
+      return false
     const keepsEffect = weigh(replays, criterion, others) <= MAJORITY
     return keepsEffect && findRemovedShare(criterion, without(others), without(allBut(replays))) >= MAJORITY
   })
@@ -336,7 +342,8 @@ function weighSecondCause(
     if (!harm || !explainsRun || harm.gap < MIN_ADDED * harm.own) continue
     const added = isAlone ? harm : withContributor(replays, harm, uses)
     if (!added) continue
-    const isRedundant = (without({ acts: uses })?.total[harm.key] ?? 0) >= (actual.total[harm.key] ?? 0)
+    const remaining = without({ acts: uses })?.total[harm.key] ?? 0
+    const isRedundant = remaining >= (1 - NEGLIGIBLE) * (actual.total[harm.key] ?? 0)
     return { kind: 'second', uses, added, isRedundant, isAlone: isAlone && allBut(replays, uses).acts.length > 0 }
   }
   return undefined

@@ -179,12 +179,14 @@ function listCauses(run: LoopRunState): readonly (Cause<typeof params> | undefin
 }
 
 /** Gives the last evaluation's input and output. */
-function describeEvaluation({ world: { acted } }: LoopRunState): string {
+function describeEvaluation({ params: { most }, world: { acted, ready } }: LoopRunState): string {
   const { error, gain, order, rule, waited } = acted
   if (rule === 'hand') return 'The count follows only manual adjustments.'
   const size = (count: number): string =>
     Math.abs(count) < 1 ? 'less than one instance' : formatCount(Math.round(Math.abs(count) * 10) / 10, 'instances')
   const seen = `The controller last saw ${size(error)} ${error < 0 ? 'too many' : 'missing'}`
+  if (order === 0 && ready === (error < 0 ? 0 : most))
+    return `${seen}, but the count was already at ${ready}, its limit.`
   if (Math.abs(order) < 0.05) return `${seen}, and ${waited ? 'waited for its cooldown' : 'changed nothing'}.`
   return (
     `${seen}, and ${order > 0 ? 'added' : 'removed'} ` +

@@ -21,3 +21,21 @@ test('the delay is not blamed alone for the overshoot of an integral term', asyn
   const told = await readToldText('#/oscillation/play?rule=sum&acts=5000:delay=3000;6000:more&at=20000')
   expect(told).toContain('Old metrics and the integral term made the controller add too many.')
 })
+
+test('Why says that the count is at its limit if the controller could not act', async () => {
+  const { why } = await readLinkTexts('#/oscillation/play?load=100&wait=20000&acts=587030:delay=50000&at=818500')
+  expect(why).toContain('but the count was already at 200, its limit.')
+})
+
+test.each([
+  [
+    'acts=42300:gain=0.08;64700:load=1340;79300:more;100700:delay=6000;144700:delay=0&at=215000',
+    /^(?!.*Metric delay).*Load/,
+  ],
+  [
+    'acts=51200:gain=0.08;74500:load=1720;93900:more;112000:delay=2500;145600:delay=0;170900:usual&at=235000',
+    /^(?!.*does harm).*Load/,
+  ],
+])('Why does not blame a delay that a low gain made harmless in %s', async (query, answer) =>
+  expect((await readLinkTexts(`#/oscillation/play?${query}`)).why).toMatch(answer),
+)
