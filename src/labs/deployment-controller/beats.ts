@@ -85,14 +85,17 @@ const tellOverload = ({ hasPods }: { readonly hasPods: boolean }): Wording =>
       }
     : { title: 'No pod is ready.', text: 'Requests go to a version that has **no ready pod**, so they fail.' }
 
+// An abridged story can put the title right after the action, so it must not read as the state at that time.
 const tellStable = (_: unknown, run: Run): Wording =>
-  withLosses(run, {
-    title: 'One version serves everyone.',
-    text:
-      run.since(machine.completes) > 0
-        ? 'A new version was **promoted**, and gets all traffic.'
-        : 'No release is under way, and the **stable version** gets all traffic.',
-  })
+  withLosses(
+    run,
+    run.since(machine.completes) > 0
+      ? { title: 'A release has since finished.', text: 'A new version was **promoted**, and gets all traffic.' }
+      : {
+          title: 'One version serves everyone.',
+          text: 'No release is under way, and the **stable version** gets all traffic.',
+        },
+  )
 
 const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseStatus> = {
   unreleased: tellStable,

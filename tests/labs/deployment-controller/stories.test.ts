@@ -48,3 +48,8 @@ test('a release is not blamed for an overload that preceded it', async () => {
   )
   expect(told).toContain('Failures affected')
 })
+
+test('a release that finished after an action is not told as the state at that action', async () => {
+  const { outcome } = await readLinkTexts('#/deployment-controller/play?acts=89993:pause=1000&at=127000')
+  expect(outcome.title).toBe('A release has since finished.')
+})
