@@ -35,7 +35,7 @@ test.each([
   [
     'a disk that cannot keep up is not told as a stall',
     'split-brain/play?electionTimeout=25000&acts=3000:writeRate=80;5000:part&at=12000',
-    /^(?!.*stall).*waits for its disk, which fell behind/,
+    /^(?!.*stall).*waits for its disk to finish writing/,
   ],
   ['harm that the replay also has is not subtracted', SATURATED, /still waiting instead of/],
   [

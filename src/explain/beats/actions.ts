@@ -33,17 +33,20 @@ function setsOnlyUnused({ history, lab }: ActionSource, index: number): boolean 
 
 /**
  * Words a button press as the lab declares it, `you took the backend down`, or else by its label: `you triggered “One
- * call”`.
+ * call”`. If the model chose a `target` for the press, the wording names it: `you crashed node C`.
  */
-function wordPress(source: ActionSource, index: number, isYours: boolean): ActionWording {
+function wordPress(source: ActionSource, index: number, isYours: boolean, target = -1): ActionWording {
   if (setsOnlyUnused(source, index)) return wordIdlePress(source, index)
   const label = `“${nameButton(source, index)}”`
   const hit = describeHits(source, [index])
-  const { done, happened, meaning, object } = findPressWording(source.lab, source.history, index) ?? {
+  const act = source.lab.acts[source.history.acts[index]!.do!]
+  const declared = findPressWording(source.lab, source.history, index)
+  const aimed = target >= 0 ? Object.values(act?.aimedAt ?? {})[0]?.(target) : undefined
+  const { done, happened, meaning, object } = (declared && { ...declared, ...aimed, meaning: declared.meaning }) ?? {
     done: hit ?? `triggered ${label}`,
     happened: hit ? `a user ${hit}` : `${label} was triggered`,
     meaning: undefined,
-    object: source.lab.acts[source.history.acts[index]!.do!]?.object,
+    object: act?.object,
   }
   const clause = isYours ? `you ${done}` : happened
   return { happened, done: clause, begun: clause, meaning, object }
@@ -110,13 +113,16 @@ export function wordActions(
   declared: LabBeats,
   episodes: readonly Episode[],
   actions: readonly Action[],
+  targets: readonly number[] = [],
 ): readonly ActionWording[] {
   const { history, lab, scheduled = [] } = source
   const planned = scheduled === 'unknown' ? history.acts : [...scheduled, ...listPlanned(source)]
-  return actions.map((action) => {
+  return actions.map((action, index) => {
     const { control, lastAct, movement } = action
     const isYours = !planned.some((act) => isSameAct(act, history.acts[lastAct]!))
-    const wording = movement ? wordDrag(source, declared, movement, isYours) : wordPress(source, lastAct, isYours)
+    const wording = movement
+      ? wordDrag(source, declared, movement, isYours)
+      : wordPress(source, lastAct, isYours, targets[index])
     const reset = episodes.findLast(
       ({ acts, kind, values }) =>
         !movement && kind === 'setting' && acts.at(-1) === lastAct && values!.last === values!.from,

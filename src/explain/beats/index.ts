@@ -120,14 +120,16 @@ export function* tellIncident(
   const { end, episodes, harm, start } = incident
   const actions = listActions(recorded, episodes, harm?.unhealthyPeriods ?? [])
   const source = toActionSource(recorded, { scheduled })
-  const wordings = wordActions(source, declared, episodes, actions)
   // A system from the builder has no caption log and no walkthrough. Its clips show only the actions.
   if (!recorded.log) {
+    const wordings = wordActions(source, declared, episodes, actions)
     const beats = actions.map((action, index) => tellAction(action, wordings[index]!))
     return { chapters: [], beats, start, from: start, to: end }
   }
   const narration = chooseNarration(recorded, () => findNormalOperation(recorded), declared, scheduled !== 'unknown')
   const facts = yield* gatherFacts(recorded, incident, actions, narration)
+  const targets = facts.chapters.map(({ target }) => target)
+  const wordings = wordActions(source, declared, episodes, actions, targets)
   const { position, tone } = facts.chapters.at(-1)!.outcome
   const period = harm && toHarmPeriod(harm, start, position)
   const needsMain = hasSeveralFaults(actions) && !skipsMainChapter

@@ -16,6 +16,8 @@ export interface ChapterFacts {
   readonly action: Action | undefined
   /** Set if the action is a press that changed nothing, such as a crash of the leader while there is none. */
   readonly hasNoEffect: boolean
+  /** The object that the press hit, such as the node that crashed, or −1 if that is not known. */
+  readonly target: number
   readonly events: readonly Beat[]
   /** The walkthrough step that describes the run's state at the end of the chapter. */
   readonly outcome: Beat
@@ -83,9 +85,10 @@ export function* gatherFacts(
     observed.chapters.map(({ matches }) => matches),
     margin,
   )
-  const chapters = observed.chapters.map(({ hasNoEffect, outcome, purpose }, index) => ({
+  const chapters = observed.chapters.map(({ hasNoEffect, outcome, purpose, target }, index) => ({
     action: actions[index],
     hasNoEffect,
+    target,
     events: events[index]!,
     outcome,
     purpose,

@@ -45,7 +45,8 @@ export type ToldOutcome = Wording & { readonly tone: CaptionTone }
 /**
  * The sentences from which a walkthrough is made: a lab's own, or those generated from the arrows of a user's design.
  */
-export interface Narration extends Pick<MechanismBeats<Params, unknown>, 'object' | 'purpose' | 'rules'> {
+export interface Narration
+  extends Pick<MechanismBeats<Params, unknown>, 'findTarget' | 'object' | 'purpose' | 'rules'> {
   tellOutcome(run: StatusInstant): ToldOutcome
 }
 
@@ -68,7 +69,7 @@ export type ObservedChapter = Ending & { readonly matches: readonly RuleMatch[] 
 export interface Observations {
   /** The walkthrough step that describes the run's state just before the incident. */
   readonly opening: Beat
-  readonly chapters: readonly (ObservedChapter & { readonly hasNoEffect: boolean })[]
+  readonly chapters: readonly (ObservedChapter & { readonly hasNoEffect: boolean; readonly target: number })[]
 }
 
 /** Watches a replay, and records where the events occur that the lab's walkthrough reports. */
@@ -126,6 +127,11 @@ export class RuleObserver {
   /** Notes that the chapter's press did nothing, or its totals would seem to count from an earlier fault. */
   markIdle(): void {
     this.#chapter = { ...this.#chapter, period: 'since this press' }
+  }
+
+  /** Returns the object that the chapter's press has just hit, or −1 if the lab cannot tell. */
+  findTarget(): number {
+    return this.#narration.findTarget?.(this.#chapter.before, this.#copy.world) ?? -1
   }
 
   /** Allows story rules whose condition already holds to match again at the next check. */
@@ -274,8 +280,9 @@ export function* observeIncident(
     if (before) yield* playTo({ ...start.position, event: start.position.event + 1 })
     const hasNoEffect = !!before && before === hashState(copy)
     if (hasNoEffect) observer.markIdle()
+    const target = start.isPress ? observer.findTarget() : -1
     yield* playTo(next?.position ?? { time: end, event: run.end.event })
-    chapters.push({ ...observer.readChapter(), hasNoEffect })
+    chapters.push({ ...observer.readChapter(), hasNoEffect, target })
   }
   return { opening, chapters }
 }

@@ -12,6 +12,7 @@ import { canConnect } from '../../kits/network.ts'
 import type { GossipStatus } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { countIncompleteRumors, isOnItsWay } from './model/concurrent-rumors.ts'
+import { listFaults } from './model/faults.ts'
 import { MAX_CIRCLE_NODES } from './model/geometry.ts'
 import { OPENING_NODES, simulateReference } from './model/reference-run.ts'
 import { type GossipWorld, NEVER } from './model/world.ts'
@@ -31,6 +32,23 @@ const hasStopped = ({ world }: Run): boolean => world.rumor.infective === 0 && w
 const isLostBy = ({ before, world }: Run, fault: 'loss' | 'partition'): boolean =>
   (world.lostBy[fault] ?? 0) > (world.number === before.number ? (before.lostBy[fault] ?? 0) : 0)
 
+/** Whether nothing but a partition that has since healed kept a member's messages from arriving. */
+const wasCutOff = ({ world: { replicas, stats } }: Run, member: number): boolean =>
+  !replicas.partitioned && listFaults(stats.faults[member]!).join() === 'partition'
+
+function describeVerdict(run: Run, observer: number, member: number): string {
+  const verdict = `Node n${member} was not heard from in time, so n${observer} marks it **dead**.`
+  if (isDown(run, member)) return `${verdict} That is correct: it is down.`
+  if (wasCutOff(run, member))
+    return (
+      `The partition silenced n${member}, and the heal did not stop its timeout. ` +
+      `So n${observer} marks it **dead**, although it is running.`
+    )
+  return canConnect(run.world.replicas.network, observer, member)
+    ? `${verdict} In fact it is running, but silence looks like a crash.`
+    : `${verdict} In fact it is running, on the partition’s other side.`
+}
+
 /** A right verdict is the mechanism's response, and a wrong one is harm. */
 const onVerdict = (isRight: boolean) =>
   onEvent(
@@ -39,13 +57,7 @@ const onVerdict = (isRight: boolean) =>
     ({ member, observer }, run) =>
       isDown(run, member) === isRight && {
         title: isRight ? `Node n${member} was declared dead.` : 'A running node was declared dead.',
-        text:
-          `Node n${member} was not heard from in time, so n${observer} marks it **dead**. ` +
-          (isRight
-            ? 'That is correct: it is down.'
-            : canConnect(run.world.replicas.network, observer, member)
-              ? 'In fact it is running, but silence looks like a crash.'
-              : 'In fact it is running, on the partition’s other side.'),
+        text: describeVerdict(run, observer, member),
         object: `n${member}`,
       },
   )
@@ -189,6 +201,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
         'In **gossip**, nodes exchange news with a few random peers, round after round. ' +
         'No node is in charge, so news takes time.',
     }),
+    findTarget: (before, after) => after.stats.downAt.findIndex((time, node) => time !== before.stats.downAt[node]),
     rules: [
       onVerdict(true),
       onVerdict(false),

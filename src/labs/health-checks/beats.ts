@@ -95,8 +95,9 @@ function describeLastingFault(run: Run): string | undefined {
   const hangs = run.shows(hanging) && 'Pods keep hanging, which restarts cannot prevent.'
   const { api, db, queue } = run.params
   const { available, pods } = countAvailable(run.world)
-  // Pods can serve without the cache, so naming it would blame it for those that are out of rotation.
-  const isBystander = available < pods && [api, db, queue].every((state) => state === 'up')
+  // Pods can serve without the cache, so naming it would blame it for those that are out of rotation or fail.
+  const isHarmed = available < pods || countFailed(run.world) > countFailed(run.before)
+  const isBystander = isHarmed && [api, db, queue].every((state) => state === 'up')
   return (isBystander ? undefined : describeDependency(run)?.text) ?? hangs
 }
 
@@ -152,6 +153,8 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
           ? 'A pod loses its traffic, or is restarted, only after enough probes fail.'
           : 'There is no readiness probe to take a failing pod out of rotation.'),
     }),
+    findTarget: (before, after) =>
+      after.replicas.findIndex(({ faultEvent, host }) => faultEvent !== before.replicas[host]?.faultEvent),
     rules: [
       onRestart(true),
       onRemoval(false),

@@ -9,6 +9,7 @@ import {
   workersFor,
 } from '../../contract/breaking-point.ts'
 import { CONCURRENCY_LIMIT } from './import-world.ts'
+import { SERVICE_COUNT } from './model/topology.ts'
 import type { HealthParams } from './params/index.ts'
 
 const SECOND = 1000
@@ -51,13 +52,24 @@ const withFewPods = ({ arrivalRate, replicas }: HealthParams): Partial<HealthPar
   arrivalRate: Math.min(arrivalRate, 4),
 })
 
-/** The most requests per second that a test of an outage simulates, unless outlier detection counts them. */
+/** The most requests per second for one service in a test of an outage, unless outlier detection counts them. */
 const MAX_OUTAGE_RATE = 10
+/** The same if it does. Three services at this rate leave room in the model's database, which serves 1,000 a second. */
+const MAX_COUNTED_RATE = 250
 
-/** Scales the load and the concurrency limit down together, so that a long outage fits the search's budget. */
-function withLessLoad({ arrivalRate, capacity }: HealthParams): Partial<HealthParams> {
-  if (arrivalRate <= MAX_OUTAGE_RATE) return {}
-  return { arrivalRate: MAX_OUTAGE_RATE, capacity: Math.ceil((capacity * MAX_OUTAGE_RATE) / arrivalRate) }
+/** Whether the request rate can decide if a service loses its last pod. Alone, a limit below 100% always spares one. */
+const countsRequests = (values: HealthParams): boolean =>
+  values.outliers && (values.outlierShare >= 1 || values.outlierOne || shortestTimeout(values) < Infinity)
+
+/**
+ * Gives each service the whole request rate, which the model would divide among them: a configuration and its load are
+ * about one service. A high rate is scaled down with the concurrency limit, so that a long outage fits the budget.
+ */
+function withLoadPerService(values: HealthParams): Partial<HealthParams> {
+  const { arrivalRate, capacity } = values
+  const limit = countsRequests(values) ? MAX_COUNTED_RATE : MAX_OUTAGE_RATE
+  if (arrivalRate <= limit) return { arrivalRate: SERVICE_COUNT * arrivalRate }
+  return { arrivalRate: SERVICE_COUNT * limit, capacity: Math.ceil((capacity * limit) / arrivalRate) }
 }
 
 /** The longest startup time at which no startup or liveness probe can kill the pod, however the probes are timed. */
@@ -304,8 +316,10 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       ],
       circumstances: ['arrivalRate', 'readyReads', 'liveReads', 'replicas', 'checkMode', 'dbInterval', 'checkFall'],
       whatIf: whatIfOutageHarms,
-      maxHeld: safeOutage,
+      // At a higher rate than the test runs', outlier detection ejects sooner.
+      maxHeld: (values) => (countsRequests(values) && values.arrivalRate > MAX_COUNTED_RATE ? 0 : safeOutage(values)),
       caveats: (values) => [
+        values.outliers && 'Each service gets that request rate, through one proxy.',
         failsAtOnce(values) && 'One 503 fails Envoy’s check, as it does without retriable_statuses.',
       ],
       whyNot: (values) =>
@@ -319,9 +333,10 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
         const timeToRestart = restarts ? timeToFailCheck(values) + timeToFailLiveness(values) : 0
         const noPodLeft = ['auth', 'orders', 'search'].map((probe) => ({ probe, atMost: 0 }))
         return {
-          // A request that the cache serves would end the consecutive errors that outlier detection counts.
           set: {
-            ...(values.outliers ? { cacheHits: 0 } : withLessLoad(values)),
+            ...withLoadPerService(values),
+            // A request that the cache serves would end the consecutive errors that outlier detection counts.
+            ...(values.outliers && { cacheHits: 0 }),
             ...(failsAtOnce(values) && { lbFall: 1 }),
           },
           acts: faultLasting(length, at, 'dbDown', 'heal'),

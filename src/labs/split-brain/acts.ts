@@ -61,7 +61,7 @@ export const acts: Readonly<Record<string, Act<typeof params, ClusterEvent>>> = 
     args: nodeArgument('Which node crashes.', 'the leader'),
     done: 'crashed a node',
     happened: 'a node crashed',
-    meaning: 'The crash is aimed at the leader, the one node that accepts writes.',
+    meaning: 'The crash is aimed at the newest leader, which takes the writes.',
     object: 'followers',
     aimedAt: {
       node: (node) => ({

@@ -41,6 +41,15 @@ const nameLeader = (leader: string | undefined): string => (leader ? `${leader} 
 const canElect = ({ params: { votesNeeded }, world }: Run): boolean =>
   world.nodes.some((node) => countReachable(world, node) >= votesNeeded)
 
+const tellNoLeader = (run: Run): Wording =>
+  tell(
+    run,
+    'There is no leader.',
+    canElect(run)
+      ? 'There is **no leader**, so nothing can be written until an election succeeds.'
+      : `No side has the ${run.params.votesNeeded} running nodes for a **quorum**, so none can elect a leader.`,
+  )
+
 const countAllFailed = ({ reads, writes }: Run['world']): number =>
   writes.refused + writes.unanswered + reads.refused + reads.unanswered
 
@@ -55,14 +64,7 @@ function describeFailure({ latest, world }: Run): string {
 }
 
 const outcomes: Outcomes<typeof params, ClusterWorld, ClusterStatus> = {
-  noLeader: (_, run) =>
-    tell(
-      run,
-      'There is no leader.',
-      canElect(run)
-        ? 'There is **no leader**, so nothing can be written until an election succeeds.'
-        : `No side has the ${run.params.votesNeeded} running nodes for a **quorum**, so none can elect a leader.`,
-    ),
+  noLeader: (_, run) => tellNoLeader(run),
   stalled: ({ isSaturated, stalled: name }, run) =>
     tell(run, 'A leader is silent.', describeSilence(name, isSaturated)),
   rivals: ({ isSafe, leader, rival }, run) =>
@@ -97,11 +99,13 @@ const outcomes: Outcomes<typeof params, ClusterWorld, ClusterStatus> = {
     tell(run, 'Messages are being lost.', `${nameLeader(leader)}, and the network **loses messages**.`),
   dropping: (_, run) => tell(run, 'Messages are being lost.', 'The network **loses messages**.'),
   saturated: ({ leader }, run) =>
-    tell(
-      run,
-      'The disks cannot keep up.',
-      `${nameLeader(leader)}, and writes arrive **faster than a disk can store them**.`,
-    ),
+    leader
+      ? tell(
+          run,
+          'The disks cannot keep up.',
+          `${nameLeader(leader)}, and writes arrive **faster than a disk can store them**.`,
+        )
+      : tellNoLeader(run),
   degraded: ({ firstDown, leader }, run) =>
     tell(
       run,
@@ -148,6 +152,8 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
         'Electing a leader and committing a write each need enough nodes to agree, a **quorum**. ' +
         'Nodes seek a new leader when theirs falls silent.',
     }),
+    findTarget: (before, after) =>
+      after.nodes.findIndex(({ id, role }) => (role === 'down') !== (before.nodes[id]?.role === 'down')),
     rules: [
       onEvent([decision.loses], { role: 'harm' }, ({ node }) => ({
         title: 'A committed write was lost.',
@@ -192,12 +198,18 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
           }
         )
       }),
-      onCaption(saturated, { key: 'saturated', role: 'harm' }, () => ({
-        title: 'The disks fell behind.',
-        text:
-          'Writes arrive **faster than a disk can store them**, so they queue. ' +
-          'A leader that waits for its disk sends no heartbeats.',
-      })),
+      // Only a leader writes to its disk.
+      onCaption(
+        saturated,
+        { key: 'saturated', role: 'harm' },
+        ({ leader }) =>
+          leader !== undefined && {
+            title: 'The disks fell behind.',
+            text:
+              'Writes arrive **faster than a disk can store them**, so they queue. ' +
+              'A leader that waits for its disk sends no heartbeats.',
+          },
+      ),
       onCaption(
         stalled,
         { role: 'harm', isDetail: true },

@@ -27,3 +27,15 @@ test('the outcome counts the rumors that missed nodes in the whole run, as the c
   const diedOut = (run.world as GossipWorld).outcomes.filter(({ missed }) => missed > 0).length
   expect((await tellLink(link)).beats.at(-1)!.text).toContain(` ${diedOut} rumors have missed nodes.`)
 })
+
+test('a crash and a restart name the node that the model chose', async () => {
+  const { chapters } = await tellLink('#/gossip/play?acts=3000:crash;9000:restart&at=12000')
+  expect(chapters.map(({ heading }) => heading)).toEqual(['Node n3 crashed', 'Node n3 restarted'])
+})
+
+test('a wrong verdict after a heal is put down to the partition', async () => {
+  const { beats } = await tellLink('#/gossip/play?acts=5631:partition;10157:heal&at=17360')
+  expect(beats.find(({ title }) => title === 'A running node was declared dead.')!.text).toMatch(
+    /^The partition silenced n7, and the heal did not stop its timeout/,
+  )
+})

@@ -45,3 +45,22 @@ test('failures from before a repair are not told as its own', async () => {
   )
   expect(told).toContain('Some earlier requests timed out')
 })
+
+test('a crash names which of two leaders it hit', async () => {
+  expect(await listTitles('5000:part;9000:crash')).toContain('You crashed node C.')
+})
+
+test('a disk that blocks on every single write is not said to have a backlog', async () => {
+  const told = await readToldText(
+    '#/split-brain/play?writeRate=0.05&patience=120000&electionTimeout=60000&heartbeat=12000&latency=3000&' +
+      'diskRate=0.25&acts=279600:part&at=280000',
+  )
+  expect(told).toMatch(/waits for its disk(\*\*)? to finish writing/)
+  expect(told).not.toMatch(/fell behind|backlog|buffer/)
+})
+
+test('without a leader, the disks are not blamed for failed writes', async () => {
+  const titles = await listTitles('2000:electionTimeout=60000;5000:crash;7000:restart;9000:writeRate=20')
+  expect(titles.at(-1)).toBe('There is no leader.')
+  expect(titles).not.toContain('The disks fell behind.')
+})

@@ -3,6 +3,13 @@ import type { ImportFailure } from '../../../contract/tools.ts'
 import { type ProbeConfig, type ProbeKind, probeDefaults, probeKinds } from '../../../engines/health/container.ts'
 import { selectEntry } from '../../../formats/config/choose.ts'
 import type { Optional } from '../../../formats/config/config.ts'
+import { members, readObjects } from '../../../formats/config/kubernetes.ts'
+import {
+  markOtherWorkload,
+  type RankedWorkloads,
+  rankWorkloads,
+  WORKLOAD_MENTION,
+} from '../../../formats/config/main-workload.ts'
 import { recordUsage, trackReads } from '../../../formats/syntax/accounting.ts'
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
 import { describeFailures, type Notice } from '../../../formats/syntax/notice.ts'
@@ -22,6 +29,9 @@ export interface ImportedProbes {
   readonly probes: Readonly<Partial<Record<ProbeKind, ImportedProbe>>>
   /** The fields whose values are only a guess, because a Helm chart or a probe's script decides them. */
   readonly assumed?: readonly ProbeField[]
+  /** The probes that only open a TCP connection. */
+  readonly tcp?: readonly ProbeKind[]
+  readonly isOtherWorkload?: true
   /** The pod's `terminationGracePeriodSeconds`, in milliseconds. */
   readonly grace?: Millis
   /** The workload's replica count, if specified. */
@@ -43,11 +53,12 @@ const isOn = (probe: unknown): boolean =>
   probe !== undefined && new FieldReader(probe, 'probe').flag('enabled') !== false
 
 /** Extracts the probes of the container named `wanted`, or else the main one, from parsed YAML. */
-export function extractProbes(value: unknown, wanted?: string): ProbesRead {
+export function extractProbes(value: unknown, wanted?: string, workloads: RankedWorkloads = []): ProbesRead {
   const containers = findContainers(value)
   const count = ({ container }: ProbedContainer): number =>
     probeKinds.filter((kind) => isOn(container[probeFields[kind]])).length
-  const main = selectMainContainer(containers, count)
+  const own = containers.filter((found) => count(found) > 0 && workloads[0]?.includes(found.workload ?? ''))
+  const main = selectMainContainer(own.length > 0 ? own : containers, count)
   if (main === undefined)
     return { failed: 'No livenessProbe, readinessProbe or startupProbe was found.', unrecognized: true }
   const chosen = selectEntry(toCandidates(containers, main, count), wanted)
@@ -66,7 +77,12 @@ export function extractProbes(value: unknown, wanted?: string): ProbesRead {
     }
   }
   const isNamed = containers.length > 1 || found.workload !== undefined || typeof found.container['name'] === 'string'
-  return { ...result, ...(isNamed && chosen.choice), notices: [...chosen.notices, ...result.notices, ...unread] }
+  return {
+    ...result,
+    ...(isNamed && chosen.choice),
+    ...markOtherWorkload(found.workload, workloads),
+    notices: [...chosen.notices, ...result.notices, ...unread],
+  }
 }
 
 /**
@@ -124,6 +140,7 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
   const notices: Notice[] = []
   const probes: Partial<Record<ProbeKind, ImportedProbe>> = {}
   const handlers = new Set<string>()
+  const tcp: ProbeKind[] = []
   for (const kind of probeKinds) {
     const key = probeFields[kind]
     const fields = container[key]
@@ -134,10 +151,10 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
     }
     const source = new FieldReader(fields, key)
     probes[kind] = readProbe(kind, source, readCommandTimeout(commandOf(fields)))
-    for (const handler of HANDLERS) {
-      if (source.take(handler) !== undefined) handlers.add(handler)
-      recordUsage(fields, handler, 'handled')
-    }
+    const own = HANDLERS.filter((handler) => source.take(handler) !== undefined)
+    if (kind !== 'startup' && own.length === 1 && own[0] === 'tcpSocket') tcp.push(kind)
+    else for (const handler of own) handlers.add(handler)
+    for (const handler of HANDLERS) recordUsage(fields, handler, 'handled')
     notices.push(...source.notices)
   }
   if (handlers.size > 0)
@@ -161,6 +178,7 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
   return {
     probes,
     ...(assumed.length > 0 && { assumed }),
+    ...(tcp.length > 0 && { tcp }),
     ...(grace !== undefined && { grace: grace * SECOND }),
     ...(count !== undefined && { replicas: count }),
     notices: [...notices, ...podSpec.notices, ...workload.notices],
@@ -220,7 +238,9 @@ const MENTION = /(liveness|readiness|startup)(Probe)?["']?\s*:/
 export async function readProbes(text: string, wanted?: string): Promise<ProbesRead> {
   const read = await readYaml(text, MENTION)
   if ('failed' in read) return read
-  const found = extractProbes(read.documents, wanted)
+  // The main workload can be in a document without probes.
+  const all = /^---/m.test(text) ? await readObjects(text, WORKLOAD_MENTION) : { objects: members(read.documents) }
+  const found = extractProbes(read.documents, wanted, 'failed' in all ? [] : rankWorkloads(all.objects))
   if ('failed' in found) return read.errors[0] ?? found
   return { ...found, notices: [...describeFailures(read.errors), ...found.notices] }
 }

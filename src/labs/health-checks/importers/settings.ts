@@ -39,28 +39,34 @@ function putProbe(settings: HealthSettings, kind: ProbeKind, probe: ImportedProb
 function imported({
   assumed = [],
   grace,
+  isOtherWorkload,
   names: choices,
   notices,
   probes,
   replicas,
+  tcp = [],
 }: ImportedProbes): ImportResult<typeof params> {
   const settings = new ImportedSettings(params)
   const { liveness, readiness, startup } = probes
   settings.put('rotationBy', 'readiness')
   settings.put('startupProbe', startup !== undefined)
   settings.put('liveReads', liveness ? 'own' : 'none')
-  settings.put('readyReads', readiness ? 'critical' : 'none')
+  const [isLivenessTcp, isReadinessTcp] = [tcp.includes('liveness'), tcp.includes('readiness')]
+  settings.put('readyReads', isReadinessTcp ? 'own' : readiness ? 'critical' : 'none')
+  if (tcp[0]) settings.put('tcpProbes', tcp[1] ? 'both' : isLivenessTcp ? 'liveness' : 'readiness')
   if (startup) putProbe(settings, 'startup', startup)
   if (liveness) {
     putProbe(settings, 'liveness', liveness)
-    settings.addNotice(
-      'Manifests do not specify which checks an endpoint includes. The lab assumes that liveness checks only the ' +
-        'process. If it queries a dependency, set Liveness scope and Check execution.',
-    )
+    if (!isLivenessTcp)
+      settings.addNotice(
+        'Manifests do not specify which checks an endpoint includes. The lab assumes that liveness checks only the ' +
+          'process. If it queries a dependency, set Liveness scope and Check execution.',
+      )
   }
   if (readiness) {
     putProbe(settings, 'readiness', readiness)
-    settings.addNotice('The lab assumes that readiness checks the database. If yours does not, set Readiness scope.')
+    if (!isReadinessTcp)
+      settings.addNotice('The lab assumes that readiness checks the database. If yours does not, set Readiness scope.')
     if (readiness.successThreshold) settings.put('readyRise', readiness.successThreshold)
   }
   if (grace !== undefined) {
@@ -75,11 +81,12 @@ function imported({
     settings.failure ?? {
       set: settings.set,
       assumed: [
-        ...(liveness ? ['liveReads'] : []),
-        ...(readiness ? ['readyReads'] : []),
+        ...(liveness && !isLivenessTcp ? ['liveReads'] : []),
+        ...(readiness && !isReadinessTcp ? ['readyReads'] : []),
         ...assumed.map(([kind, field]) => names[kind][field]),
       ],
       ...reportNotices([...notices, ...settings.notices]),
+      ...(isOtherWorkload && { isOtherWorkload }),
       ...(choices && { names: choices }),
     }
   )

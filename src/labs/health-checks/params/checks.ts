@@ -5,7 +5,7 @@ import { successThresholdLimits } from './limits.ts'
 const timeout = (what: string) =>
   durationParam(
     5000,
-    `${capitalize(what)} check: timeout`,
+    `${capitalize(what)} check timeout`,
     `The ${what} check fails if the response takes this long or longer. The next run can then start.`,
     { min: 50, max: 300_000, step: 50 },
   )
@@ -13,7 +13,7 @@ const timeout = (what: string) =>
 const interval = (what: string) =>
   durationParam(
     10_000,
-    `${capitalize(what)} check: interval`,
+    `${capitalize(what)} check interval`,
     `Time between the starts of consecutive ${what} checks.`,
     {
       min: 200,

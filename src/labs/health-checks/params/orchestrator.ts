@@ -124,6 +124,20 @@ export const orchestratorParams = {
     ),
   }),
   ...startup,
+  ...group('mechanism', {
+    tcpProbes: choice(
+      'none',
+      'TCP probes',
+      'Which probes only open a connection (tcpSocket). This affects only the breaking points.',
+      {
+        none: ['None', 'Every probe waits for a response.'],
+        liveness: ['Liveness', 'A stalled process passes liveness.'],
+        readiness: ['Readiness', 'A stalled process passes readiness.'],
+        both: ['Both', 'A stalled process passes both.'],
+      },
+      { as: 'menu', advanced: true },
+    ),
+  }),
   ...group(
     'mechanism',
     {

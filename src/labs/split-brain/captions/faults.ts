@@ -30,7 +30,7 @@ export function listStalls({ now, world }: ClusterRunState, within: Millis = 0):
       return stall?.isSaturated === isSaturated && stall.until > Math.max(0, now - within)
     })
     if (!names) return []
-    const text = `A backlog of writes filled a disk’s buffer, which blocked ${names}.`
+    const text = `Pending writes took a disk too long to store, which blocked ${names}.`
     return isSaturated
       ? [{ blames: [{ setting: 'diskRate', harmless: 0 }], text }]
       : [{ blames: [{ act: 'stall' }], text: `A disk stall kept ${names} from handling messages.` }]

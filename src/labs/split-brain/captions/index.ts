@@ -57,9 +57,9 @@ const deposed = inPast(
   ),
 )
 
-/** A disk blocks its node because of a fault, or because writes have filled its buffer (`isSaturated`). */
+/** A disk blocks its node because of a fault, or because its pending writes, even a single one, take too long (`isSaturated`). */
 export const describeSilence = (name: string, isSaturated: boolean): string =>
-  `${name}${isSaturated ? ' **waits for its disk**, which fell behind' : '’s **disk is stalled**'}, so it sends no heartbeats.`
+  `${name}${isSaturated ? ' **waits for its disk** to finish writing' : '’s **disk is stalled**'}, so it sends no heartbeats.`
 
 export const stalled = defineCaption(
   'stalled',

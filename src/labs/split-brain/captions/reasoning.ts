@@ -73,7 +73,7 @@ export const explanations = [
   ),
   explainCaption(stalled, ({ electionTimeout, isSaturated, stalled: name }, { present }) => {
     const silence = `follower that gets no heartbeat for at least ${formatDuration(electionTimeout)} starts an election.`
-    const rule = isSaturated ? `${name} blocked when writes filled its disk’s buffer, and a ${silence}` : `A ${silence}`
+    const rule = isSaturated ? `${name} is blocked until its disk has caught up, and a ${silence}` : `A ${silence}`
     return { causes: listStalls(present), rule }
   }),
   explainCaption(saturated, (_, context) => ({
