@@ -33,6 +33,12 @@ const isLeasing = (run: Run): boolean => run.params.way === 'handed'
 const demandOf = (run: Run, cell: number): number => cellArrivalRate(cell - 1, run.world.hotspotCell, run.params)
 const exceedsBudget = ({ params: { budget, crowd, rate } }: Run): boolean => rate * (CELL_COUNT - 1 + crowd) > budget
 
+/** Names a cell as a sentence's subject, and says so if the hotspot has moved there since the action. */
+const nameBusyCell = ({ before, params: { crowd }, world }: Run, cell: number): string =>
+  crowd > 1 && world.hotspotCell === cell - 1 && before.hotspotCell !== world.hotspotCell
+    ? `The hotspot has moved to cell ${cell}, which`
+    : `Cell ${cell}`
+
 /** Adds the incident's losses to an outcome. */
 function withLosses(run: Run, { title, text, object }: Wording): Wording {
   const rejected = run.since({ handed: call.limitNo, own: call.quarterNo, central: call.parentNo }[run.params.way])
@@ -48,7 +54,7 @@ const SERVING_WORDING: Wording = {
 const tellServing = (run: Run, decision: string): Wording =>
   withLosses(run, {
     title: SERVING_WORDING.title,
-    text: `${decision}, at ${formatCount(countMessages(run.params, run.params.way), 'messages')}/s.`,
+    text: `${decision}, which costs ${formatCount(countMessages(run.params, run.params.way), 'messages')}/s.`,
   })
 
 const JUST_REJECTED = 'Requests were just rejected.'
@@ -136,7 +142,10 @@ const outcomes: Outcomes<typeof params, BudgetWorld, BudgetStatus> = {
 
 export const beats: LabBeats<typeof params, BudgetWorld> = {
   settings: {
-    crowd: { meaning: 'One cell, or group of servers, gets that multiple of the usual traffic.', object: 'cells' },
+    crowd: {
+      meaning: 'Each cell, or group of servers, in turn gets that multiple of the usual traffic.',
+      object: 'cells',
+    },
     loss: {
       meaning: 'That share of messages from the cells to their parent controller never arrives.',
       object: 'parent',
@@ -211,7 +220,7 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
           roundRate(demandOf(run, cell)) > roundRate(limit) && {
             title: 'A cell’s demand exceeded its quota.',
             text:
-              `Cell ${cell} gets ${formatRequestRate(demandOf(run, cell))}, ` +
+              `${nameBusyCell(run, cell)} gets ${formatRequestRate(demandOf(run, cell))}, ` +
               `but its quota of the database is ${perSecond(limit)}. It **rejects** the excess.`,
             object: `cell${cell}`,
           },

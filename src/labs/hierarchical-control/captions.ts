@@ -85,7 +85,7 @@ const losingReports = defineResponse(
   (expiry: Expiry) =>
     expiry.expired === 0
       ? 'Reports are **not reaching** the parent.'
-      : `Reports were lost, so **${expiry.expired} of ${CELL_COUNT} leases** expired.${describeFallback(expiry)}`,
+      : `Reports did not arrive, so **${expiry.expired} of ${CELL_COUNT} leases** expired.${describeFallback(expiry)}`,
   ({ expired }) => expired > 0,
 )
 

@@ -5,7 +5,7 @@ export const comparison: LabComparison<typeof params> = {
   purpose: ({ way }) =>
     way === 'central'
       ? 'Centralized limiting lets a busy cell use the others’ spare budget.'
-      : 'Leased quotas help when one cell needs more than its share.',
+      : 'Leased quotas help a busy cell if they follow its demand in time.',
   explainHarm({ other, own, params }) {
     if (own['cutOff']! - other['cutOff']! < Math.max(1, own['missed']! - other['missed']!) / 2) return false
     return params.way === 'handed'

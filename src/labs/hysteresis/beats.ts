@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes } from '../../contract/beats.ts'
 import { flapping, isCoolingDown, percent, type SwitchingStatus } from './captions.ts'
+import { hasFilter } from './comparison.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { isSparePoolNeeded, type SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
@@ -35,10 +36,11 @@ const onSwitch = (turnsOn: boolean, isRight: boolean) =>
     },
   )
 
-function compareChanges({ before, period, world }: Run): string {
+function compareChanges({ before, params: values, period, world }: Run): string {
   const count = (key: 'own' | 'single'): number => world[key].switch.changeCount - before[key].switch.changeCount
   const single = formatNumber(count('single'))
-  return `It has switched ${formatCount(count('own'), 'times')} ${period}, against ${single} without hysteresis.`
+  const plain = hasFilter(values) ? 'with an unfiltered threshold' : 'without hysteresis'
+  return `It has switched ${formatCount(count('own'), 'times')} ${period}, against ${single} ${plain}.`
 }
 
 /** Says what keeps the pool in the wrong state. */

@@ -1,4 +1,5 @@
 import type { LabComparison } from '../../contract/comparison.ts'
+import type { Values } from '../../contract/param.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import type { params } from './params.ts'
 
@@ -7,12 +8,18 @@ const FEW_CHANGES = 4
 /** A wrong state that lasts this many times as long outweighs so few changes. */
 const FAR_LONGER = 5
 
+/** Whether the switch debounces or averages its readings, or has a cooldown. */
+export const hasFilter = ({ averaged, hold, inARow }: Values<typeof params>): boolean =>
+  hold > 0 || inARow > 1 || averaged > 1
+
 export const comparison: LabComparison<typeof params> = {
   purpose: ({ band }) =>
     `${band > 0 ? 'Hysteresis' : 'Filtering'} stops flapping when noisy readings stay near the threshold.`,
+  // The run without hysteresis has no filter either, and a filter alone can account for the gain.
+  explainGain: ({ had, params }) =>
+    params.band > 0 && had(hasFilter) && ['That includes the effect of the switch’s other filters.', 'changes'],
   explainDownside({ did, had, other, own, params }) {
-    const hasOnlyBand = params.band > 0 && params.hold === 0 && params.inARow === 1 && params.averaged === 1
-    if (!hasOnlyBand) return false
+    if (params.band === 0 || hasFilter(params)) return false
     const isSteady = !had(({ level, noise }) => level !== params.level || noise !== params.noise)
     const usual = Math.max(CONTROL_PERIOD, other['wrong']!)
     const isCalm = other['changes']! <= FEW_CHANGES

@@ -1,9 +1,10 @@
 import { formatDuration, formatRoundedDuration } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import { DEGRADED_DELAY, GOOD_MOS } from '../../engines/call-quality.ts'
-import { degraded, modemBacklog, type ShaperStatus, sharedQueue, starved, video } from './captions/index.ts'
+import { degraded, modemBacklog, type ShaperStatus, sharedQueue, video } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { getClassifierField, type ShaperWorld } from './model/world.ts'
+import { findStarvedClass } from './diagrams/starvation.ts'
+import { getClassifierField, type ShaperWorld, trafficNames, VIDEO } from './model/world.ts'
 import type { params } from './params.ts'
 
 type Run = Instant<typeof params, ShaperWorld>
@@ -23,6 +24,7 @@ const policies = {
 } as const
 
 const isFooled = (run: Run): boolean => run.params.mislabelled !== 'none' && getClassifierField(run.params) === 'mark'
+const mentionMislabelling = (run: Run): string => (isFooled(run) ? ' Mislabelled traffic is queued as voice.' : '')
 const isContested = (run: Run): boolean => run.params.uploads > 0 || run.params.mislabelled !== 'none'
 const isDegraded = ({ world }: Run): boolean => world.calls.state !== 'good'
 
@@ -123,17 +125,25 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
               'It **cannot help** packets that are lost on the way, outside its queues.',
           },
       ),
-      onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }, run) => ({
-        title: `“${starvedClass}” traffic was starved.`,
-        text:
-          `“${starvedClass}” traffic is **starved**: it gets far less than its fair share of the bandwidth.` +
-          (isFooled(run) && run.params.lostOnWay === 0 ? ' Mislabelled traffic is queued as voice.' : ''),
-      })),
-      onCaption(video, { role: 'harm', row: 'signal' }, ({ isShort }) => ({
+      // The caption would tell this late, because it reports a burst or a backlog first.
+      onState({ role: 'harm', row: 'signal' }, (run) => {
+        const starvedClass = findStarvedClass(run.world, run.params, run.now)
+        // Packet loss alone can starve a sender that slows down for it, but not the video.
+        const isByQueue = run.params.lostOnWay === 0 || starvedClass === trafficNames[VIDEO]
+        return (
+          starvedClass !== undefined && {
+            title: `“${starvedClass}” traffic was starved.`,
+            text:
+              `“${starvedClass}” traffic is **starved**: it gets far less than its fair share of the bandwidth.` +
+              (isByQueue ? mentionMislabelling(run) : ''),
+          }
+        )
+      }),
+      onCaption(video, { role: 'harm', row: 'signal' }, ({ isShort }, run) => ({
         title: 'The video suffered.',
         text: isShort
           ? 'The video gets **less bandwidth than it needs**, so its packets are delayed or dropped.'
-          : 'The **video is delayed**, because its packets wait for their turn.',
+          : `The **video is delayed**, because its packets wait for their turn.${mentionMislabelling(run)}`,
       })),
       onEvent([codel.begins], { role: 'response' }, () => ({
         title: 'The router dropped packets early.',

@@ -56,7 +56,8 @@ function tell(run: Run, title: string, hasErrors = false): Wording {
   const hasStock = run.params.shared === 'tickets' && accepted[selectedStrategy(run.params)] < run.params.stock
   const isUntested = wrong === 0 && hasStock && !needsQuorum(run) && !hasQuotas(run)
   const risk = isUntested ? ' That can happen only once the stock runs out.' : ''
-  return { title, text: `${title} ${capitalize(run.period)}, **${harm}**${downside}.${risk}`, object: 'outcome' }
+  const note = run.world.sale > run.before.sale ? ' A new sale began meanwhile, with a full stock.' : risk
+  return { title, text: `${title} ${capitalize(run.period)}, **${harm}**${downside}.${note}`, object: 'outcome' }
 }
 
 /** Words results by their worst part. */

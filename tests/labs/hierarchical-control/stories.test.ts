@@ -23,3 +23,8 @@ test('a low demand is not rounded to a whole number', async () => {
   )
   expect(told).toContain('gets 2.5 requests per second')
 })
+
+test('a story says that the hotspot has moved to the cell that rejects requests', async () => {
+  const told = await readToldText('#/hierarchical-control/play?lease=10&acts=2000:crowd=6;18300:cutAll&at=21000')
+  expect(told).toContain('The hotspot has moved to cell 3, which gets 180 requests per second')
+})

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { askLastBeat, openLink, tellLink } from '../../explain/ask-beats.ts'
 import { readLinkTexts } from '../link-texts.ts'
 import { readToldText } from '../told-text.ts'
 
@@ -19,4 +20,12 @@ test('a threshold that single readings keep crossing is not said to be uncrossed
 test('an average is not quoted as one reading', async () => {
   const told = await readToldText('#/hysteresis/play?averaged=5&acts=3000:level=0.9&at=20000')
   expect(told).toContain('A mean reading of')
+})
+
+test('hysteresis alone is not credited with an outlier that debouncing ignored', async () => {
+  const link = '#/hysteresis/play?inARow=9&acts=27158:wild&at=43289'
+  const { lab, scenario, time } = await openLink(link)
+  const story = await tellLink(link)
+  expect(story.beats.at(-1)?.text).toContain('against 2 with an unfiltered threshold')
+  expect((await askLastBeat(lab, scenario, time, story)).text).toContain('the switch’s other filters')
 })

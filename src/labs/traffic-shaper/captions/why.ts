@@ -152,7 +152,7 @@ export const explanations = [
   })),
   explainCaption(sharedQueue, (_, { present }) => explainSharing('Packets piled up', present, 'queue')),
   explainCaption(starved, ({ starvedClass }, { present }) =>
-    explainSharing('The class fell behind', present, trafficNames.indexOf(starvedClass)),
+    explainSharing(`The “${starvedClass}” class fell behind`, present, trafficNames.indexOf(starvedClass)),
   ),
   explainCaption(video, (_, { present }) => explainSharing('The video fell behind', present, VIDEO)),
   explainCaption(degraded, ({ callP99, quality: score }, { occurrence, present }) => {
