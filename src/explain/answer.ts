@@ -34,6 +34,8 @@ const OTHER_SEEDS = 2
 const SMALL_GAIN = 0.1
 /** A setting or mechanism is decisive if restoring it leaves less than this fraction of the harm. */
 const MAX_REMAINING_HARM = 0.5
+/** A total that differs from the story's by more than this fraction is quoted with the time up to which it counts. */
+const CLEAR_DIFFERENCE = 0.25
 /** The precision of the search for the mechanism's first intervention, as a fraction of the incident's length. */
 const SEARCH_STEP = 1 / 500
 /** If the comparison shows no benefit yet within this much playback time after an action, it adds "Play on." */
@@ -221,6 +223,23 @@ function describePurpose({ declared, lab, period, resolved, scenario, verdict }:
   return declared.purpose?.(paramsAt(lab, verdict.subject === 'own' ? scenario : resolved.scenario, period.to)) ?? ''
 }
 
+/**
+ * Whether the user's run has clearly more or less of the verdict's harm at the end of the compared period than at
+ * `playedTo`, where the story ends. The period can end in a lull between two harms, or beyond what has been played.
+ */
+function* differsFromPlayed({ lab, period, scenario, verdict }: Candidate, playedTo: Millis): Replays<boolean> {
+  const figure = findFigure(lab, verdict.charted)
+  if (!figure || figure.isBenefit || period.to === playedTo) return false
+  const run = startRun(lab, scenario)
+  const totals: number[] = []
+  for (const time of [period.from, Math.min(period.to, playedTo), Math.max(period.to, playedTo)]) {
+    while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield 0
+    totals.push(figure.read(run.world, run.params, run.now))
+  }
+  const [start = 0, earlier = 0, later = 0] = totals
+  return Math.abs(later - earlier) > Math.max(figure.margin ?? 1, CLEAR_DIFFERENCE * (later - start))
+}
+
 /** Returns the pair with clauses that name overdue work, for each total that ends with some in either run. */
 function nameOverdue(pair: Candidate): Candidate {
   const { outcomes, resolved } = pair
@@ -251,7 +270,8 @@ export function* findAnswer(catalogLab: AnyLab, declared: LabComparison, inciden
   const isEarly = kind === 'noGain' && period.end === 'open' && sinceAction < EARLY * playSpeedOf(catalogLab)
   // A comparison waits for the recovery only so long. If the user has played further, their own totals are higher.
   const isCutShort = period.to < incident.to && (period.end === 'own' || period.end === 'both')
-  const advice = isEarly ? ' Play on.' : isCutShort ? ` This counts up to ${formatEventTime(period.to)}.` : ''
+  const needsEnd = isCutShort || (yield* differsFromPlayed(pair, incident.to))
+  const advice = isEarly ? ' Play on.' : needsEnd ? ` This counts up to ${formatEventTime(period.to)}.` : ''
   const { verdict } = judgeComparison(nameOverdue(pair), pair, { fits: (each) => fitsBeat(each + advice) })
   const text = appendFitting(verdict.text + advice, describePurpose(pair))
   const time = findDifference(pair, incident.to) ?? incident.to

@@ -229,5 +229,6 @@ test('a beat is found in its chapter, with its delay', () => {
 
 test.each([
   ['1,000.5 of 2 in 3 s', true],
+  ['1 of 2 up to 01:02.5', true],
   ['1 of 2 in 3 s and 4 ms', false],
 ])('a beat has room for the numbers of “%s”: %s', (text, fits) => expect(fitsBeat(text)).toBe(fits))

@@ -55,6 +55,18 @@ test('a comparison that stopped waiting before the present says how far it count
   expect(await askEnding()).toMatch(/This counts up to 17:00\.7\./)
 })
 
+test.each([
+  ['beyond what has been played', 'acts=6200:ttl=120;10300:crash&at=23300'],
+  [
+    'in a lull between two harms',
+    'thinkTime=90000&workTime=48000&ttl=90000&acquireTimeout=300000&heartbeat=30000&' +
+      'acts=522540:ttl=18000;768060:pause&at=1245780',
+  ],
+])('a comparison that ends %s says how far it counts', async (_, query) => {
+  const { askEnding } = await tell(`distributed-lock/play?${query}`)
+  expect(await askEnding()).toMatch(/lost while in use instead of \d+\. This counts up to/)
+})
+
 test('a comparison of settings does not end on the mechanism’s purpose', async () => {
   const { askEnding } = await tell(
     'deployment-controller/play?acts=86200:failureLimit=19;112900:breakVersion&at=220000',

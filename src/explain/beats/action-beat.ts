@@ -21,11 +21,11 @@ export interface ActionWording {
 }
 
 /**
- * Whether a text fits one step of the walkthrough: 25 words and three numbers. `1,000.5` counts as one number, and the
- * 3 of `n3` as none.
+ * Whether a text fits one step of the walkthrough: 25 words and three numbers. `1,000.5` and `01:02.5` each count as
+ * one number, and the 3 of `n3` as none.
  */
 export const fitsBeat = (text: string): boolean =>
-  text.split(/\s+/).length <= MAX_WORDS && (text.match(/\b\d[\d.,]*/g) ?? []).length <= MAX_NUMBERS
+  text.split(/\s+/).length <= MAX_WORDS && (text.match(/\b\d[\d.,:]*/g) ?? []).length <= MAX_NUMBERS
 
 export const isCalm = ({ tone }: Beat): boolean => tone === 'fine' || tone === 'idle'
 
