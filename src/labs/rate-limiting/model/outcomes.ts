@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import type { RateLimitDecision } from '../../../engines/rate-limit/decision.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
 import { branchKeys, selectedBranch } from '../diagrams/algorithm-flow.ts'
@@ -5,7 +6,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { forwardCall } from './backend.ts'
 import { delaysOf, historySlot, storeDecision } from './history.ts'
 import { limiterIndex } from './lanes.ts'
-import { recordAllowedUnits } from './metrics.ts'
+import { countAllowedAfter, recordAllowedUnits } from './metrics.ts'
 import { isTracked, trackDecision } from './tracked-call.ts'
 import { outcomeCode } from './users.ts'
 import type { LimiterContext, LimiterWorld } from './world.ts'
@@ -65,5 +66,14 @@ export function recordDecision(
   if (delays) delays[historySlot(index)] = decision.delay
   const own = admitted ? stats.admitted : stats.refused
   own[lane] = (own[lane] as number) + 1
-  if (admitted && units > 0) recordAllowedUnits(stats, lane, now, params.window, units)
+  if (!admitted || units <= 0) return
+  recordAllowedUnits(stats, lane, now, params.window, units)
+  if (now - stats.since < params.window) recordSpanningPeak(world, lane, now - params.window)
+}
+
+/** Counts a window that spans a restart of the statistics, so that a change of settings hides no peak. */
+function recordSpanningPeak({ earlierStats, stats, totals }: LimiterWorld, lane: number, from: Millis): void {
+  if (earlierStats.length === 0) return
+  const units = earlierStats.reduce((sum, each) => sum + countAllowedAfter(each, lane, from), 0)
+  totals.earlierPeak[lane] = Math.max(totals.earlierPeak[lane]!, units + countAllowedAfter(stats, lane, from))
 }

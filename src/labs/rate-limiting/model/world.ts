@@ -43,7 +43,7 @@ export interface LimiterTotals {
   readonly admitted: Float64Array
   readonly refused: Float64Array
   refusedByDesign: number
-  /** The peak of each limiter, and of the user's design, before the statistics last restarted. */
+  /** The peak of each limiter, and of the user's design, in windows that began before the statistics restarted. */
   readonly earlierPeak: Float64Array
   earlierDesignPeak: number
   /** User 1's calls per limiter. */
