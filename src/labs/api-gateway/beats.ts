@@ -91,6 +91,16 @@ function describeLimitedFlood(run: Run): Wording | false {
   )
 }
 
+/** A stage is a main cause of a chapter's failures from this share of them on. */
+const MAIN_SHARE = 0.25
+
+/** Whether rate limits and a lack of backends each caused many of the chapter's failures. */
+function hasTwoCauses(run: Run): boolean {
+  const limited = rise(run, ({ failedAt }) => failedAt.address + failedAt.user + failedAt.global)
+  const unrouted = rise(run, ({ failedAt }) => failedAt.balancer)
+  return Math.min(limited, unrouted) > MAIN_SHARE * rise(run, ({ failed }) => failed)
+}
+
 const outcomes: Outcomes<typeof params, GatewayWorld, GatewayStatus> = {
   served(_, run) {
     const [fault] = listFaults(run)
@@ -114,7 +124,9 @@ const outcomes: Outcomes<typeof params, GatewayWorld, GatewayStatus> = {
     const isOnlyFlood = noisyRate > 0 && officeUsers <= 1 && run.world.incident.stage === 'address'
     const { text, title } = (isOnlyFlood && describeLimitedFlood(run)) || {
       title: 'Requests have just failed.',
-      text: `A request last failed because ${explainFailure(run)}.`,
+      text: hasTwoCauses(run)
+        ? 'Some requests were over a rate limit, and others found no backend left.'
+        : `A request last failed because ${explainFailure(run)}.`,
     }
     return { title, text: `${text} ${describeLosses(run)}` }
   },

@@ -13,9 +13,7 @@ const PURPOSES = {
 
 const countLimited = ({ other, own }: Evidence<typeof params>): number => own['limitedUsers']! - other['limitedUsers']!
 
-/** Whether more requests failed for lack of a backend than at a rate limit. */
-const ejectedAll = (evidence: Evidence<typeof params>): boolean =>
-  evidence.own['noBackend']! - evidence.other['noBackend']! > Math.max(0, countLimited(evidence))
+const countUnrouted = ({ other, own }: Evidence<typeof params>): number => own['noBackend']! - other['noBackend']!
 
 export const comparison: LabComparison<typeof params> = {
   purpose(values) {
@@ -25,8 +23,12 @@ export const comparison: LabComparison<typeof params> = {
     return PURPOSES[on[0] ?? 'breakers']
   },
   explainHarm(evidence) {
-    if (ejectedAll(evidence)) return ['The breakers ejected every backend.', 'noBackend']
-    return countLimited(evidence) > 0 && ['The rate limits also rejected legitimate users.', 'limitedUsers']
+    const limited = countLimited(evidence)
+    const unrouted = countUnrouted(evidence)
+    if (unrouted > Math.max(0, limited)) return ['The breakers ejected every backend.', 'noBackend']
+    if (limited > 0 && unrouted > limited / 3)
+      return ['Rate limits and ejections rejected legitimate users.', 'limitedUsers', 'noBackend']
+    return limited > 0 && ['The rate limits also rejected legitimate users.', 'limitedUsers']
   },
   explainNoGain: ({ other, own }) =>
     other['abusive']! > 2 * own['abusive']! &&

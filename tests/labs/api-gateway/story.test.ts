@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { tellLink } from '../../explain/ask-beats.ts'
+import { askBeats, askLastBeat, openLink, playForBeats, tellLink } from '../../explain/ask-beats.ts'
 
 test.each([
   ['addressRate=0', 'after authentication'],
@@ -16,4 +16,15 @@ test('a request that is shed at the concurrency limit is not said to have failed
   const story = beats.map(({ text }) => text).join(' ')
   expect(story).toContain('because the gateway was at its limit of concurrent requests')
   expect(story).not.toContain('token')
+})
+
+test('a rate limit does not take the whole blame while the backends stay ejected', async () => {
+  const { lab, scenario, time } = await openLink(
+    '#/api-gateway/play?acts=12500:arrivalRate=500;15400:break;19000:flaky=0.97;22460:heal&at=41550',
+  )
+  const session = await playForBeats(lab, scenario, time)
+  const story = askBeats(session)
+  expect(story.beats.at(-1)!.text).toContain('others found no backend')
+  expect(session.handle({ id: 0, kind: 'why' }).why!.reasoning!.join(' ')).toContain('found no backend')
+  expect((await askLastBeat(lab, scenario, time, story)).text).toMatch(/eject/)
 })

@@ -74,7 +74,10 @@ export const explanations = [
         ? `and “${params.serviceTime.label}” alone is ${formatDuration(context.present.params.serviceTime)}.`
         : 'including its queueing and retries.'),
   })),
-  explainCaption(limit, ({ stage }, context) => explainLimit(context, stage, stage !== 'user')),
+  explainCaption(limit, ({ hadNoBackend, stage }, context) => {
+    const { rule, ...rest } = explainLimit(context, stage, stage !== 'user')
+    return { ...rest, rule: rule && hadNoBackend ? `${rule} Requests that passed it found no backend left.` : rule }
+  }),
   explainCaption(newTokens, ({ isEarly }, context) => {
     const { issuerAhead, keysEvery, skew } = context.params
     const reason: Reason<typeof params> = isEarly
