@@ -32,7 +32,9 @@ describe('the lock', () => {
 
   test('traces a rejected write to the pause', async () => {
     const { text } = await ask('distributed-lock', 7000, [pause])
-    expect(text).toMatch(/The storage rejected.*lost its 1\.5 s lease because a pause of 3\.5 s had stopped it/)
+    expect(text).toMatch(
+      /The storage rejected.*lost its 1\.5 s lease because a pause of at least 3\.5 s had stopped it/,
+    )
   })
 
   test('blames a partition that has healed, and not the message loss that followed', async () => {

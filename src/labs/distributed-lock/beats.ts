@@ -114,6 +114,10 @@ const outcomes: Outcomes<typeof params, LockWorld, LockStatus> = {
         'The lock outlasted the pause.',
         'The pause ended **before the TTL** ran out, so the holder kept its lock.',
       )
+    // The status is calm between two expiries, however often they recur.
+    const lost = run.world.totals.falseExpiries - run.before.totals.falseExpiries
+    if (lost > 1)
+      return tell(run, 'Locks were lost while in use.', describeTotal(run, lost, 'locks', 'been **lost while in use**'))
     const text = describeHarmlessPauses(run) ?? 'The lock goes to **one client at a time**.'
     return tell(run, 'Clients take turns.', text, 'storage')
   },

@@ -28,3 +28,11 @@ test.each([
   const { beats } = await tellLink(`#/distributed-lock/play?acts=${acts}`)
   expect(beats.map(({ text }) => text).join(' ')).toMatch(told)
 })
+
+test('a chapter that ends between two expiries counts the locks that were lost', async () => {
+  const { beats } = await tellLink(
+    '#/distributed-lock/play?thinkTime=15000&workTime=8000&ttl=15000&acquireTimeout=50000&heartbeat=5000&latency=400' +
+      '&answerTimeout=3000&margin=200&acts=60000:ttl=6000;160000:ttl=15000&at=200000',
+  )
+  expect(beats.map(({ text }) => text).join(' ')).toMatch(/\d+ locks have been \*\*lost while in use/)
+})
