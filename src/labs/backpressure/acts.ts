@@ -15,7 +15,7 @@ export const acts = {
     flag: 'burst of {items}',
     done: 'sent a burst of items',
     happened: 'a burst of items arrived',
-    meaning: 'The producers suddenly have many more items for the queue.',
+    meaning: 'Producers send them at once, unless backpressure or a backlog delays them.',
     object: 'producers',
     args: {
       items: {

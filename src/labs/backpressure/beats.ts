@@ -180,7 +180,7 @@ const outcomes: Outcomes<typeof params, PressureWorld, PressureStatus> = {
   dropping: (_, run) =>
     conclude(run, 'CoDel dropped old items.', 'Items waited too long, so CoDel dropped the oldest.'),
   justLost: (_, run) =>
-    conclude(run, 'Items were just lost.', 'The queue has room, but the latest loss was moments ago.', 'lost'),
+    conclude(run, 'Items were just lost.', 'The queue has room, but items were lost recently.', 'lost'),
   unbounded: (_, run) => conclude(run, 'The queue is unbounded.', `The queue has no limit. ${countQueued(run)}`),
   outOfMemory: (_, run) =>
     conclude(run, 'Memory ran out.', 'The queue ran out of memory, which would crash a real process.'),

@@ -65,3 +65,10 @@ test('backpressure that ended before the overload began is no cycle', async () =
   const { caption } = await readLinkTexts('#/backpressure/play?acts=4024:burst(items=20);9727:slowdown=5.5&at=11000')
   expect(caption.kind).toBe('accepting+overload')
 })
+
+test('a wait for one long service is no trouble before an action', async () => {
+  const { story } = await readLinkTexts(
+    '#/backpressure/play?offered=0.083&serviceTime=4800&feedbackDelay=18000&acts=392400:stop&at=600000',
+  )
+  expect(story).not.toMatch(/before any action/)
+})

@@ -53,8 +53,9 @@ const losses = [
   outbound.overloaded,
 ]
 
-/** From this wait on, the queue is no longer healthy. */
+/** From this wait on, the queue is no longer healthy, unless that is less than `NOTABLE_TURNS` service times. */
 const NOTABLE_WAIT: Millis = 1000
+const NOTABLE_TURNS = 10
 /** From this wait on, the depth alone understates the harm. */
 const LONG_WAIT: Millis = 5000
 /** Overflows and CoDel's drops recur, so the queue counts as losing items for this long after one. */
@@ -116,11 +117,10 @@ const bottlenecks = {
 
 type Accepting = Queue &
   Numbers<'heldBack'> &
-  Readonly<{ bottleneck: keyof typeof bottlenecks; isBehind: boolean; isHalfFull: boolean; isOverloaded: boolean }>
+  Readonly<{ bottleneck: keyof typeof bottlenecks; isBehind: boolean; isCongested: boolean; isOverloaded: boolean }>
 
 /** Whether a queue that accepts items holds many, or has held one for long. */
-export const isBackedUp = (queue: Accepting | undefined): boolean =>
-  queue !== undefined && (queue.isHalfFull || queue.oldestWait >= NOTABLE_WAIT)
+export const isBackedUp = (queue: Accepting | undefined): boolean => queue?.isCongested === true
 
 export const accepting = defineCaption(
   'accepting',
@@ -301,16 +301,17 @@ function describeQueue(run: PressureRunState, isOverloaded: boolean): PressureSt
   if (state === 'pressuring' || isCycling || isRecent) return describePressure(run, queue, isCycling)
   const notice = () => justLost({}, latest(...losses))
   const heldBack = countBacklog(world.senders.backlogs)
+  const isHalfFull = fifo.size * 2 > values.capacity
   const data = {
     ...queue,
-    isHalfFull: fifo.size * 2 > values.capacity,
+    isCongested: isHalfFull || queue.oldestWait >= Math.max(NOTABLE_WAIT, NOTABLE_TURNS * values.serviceTime),
     isOverloaded,
     isBehind: values.keepsBacklog && longestWait(world.senders.backlogs, now) >= NOTABLE_WAIT,
     heldBack,
     bottleneck: findBottleneck(run),
   }
   const summary = withFailureNotice(accepting(data, arrival), now - world.lostAt, notice, values.offered)
-  const hasRoom = !data.isHalfFull && data.bottleneck !== 'limit'
+  const hasRoom = !isHalfFull && data.bottleneck !== 'limit'
   return describeBuffers(run) ?? (hasRoom ? describeStarvation(run) : undefined) ?? summary
 }
 
