@@ -87,7 +87,7 @@ test.each([
     'a response that a repair made possible is told',
     'split-brain',
     'acts=5981:crash;8143:part;13793:restart&at=20299',
-    /You restarted the node.*\nE won/,
+    /You restarted node A.*\nE won/,
   ],
   [
     'the drag that ended an overload is told, although it went past its start',
@@ -144,7 +144,7 @@ test.each([
     'a call that timed out waited for its own timeout, and not for a later one',
     'circuit-breaker',
     'acts=3000:kill;3050:callTimeout=9000&at=8000',
-    /An earlier caller waited 1\.5 s/,
+    /A call that had begun earlier waited 1\.5 s/,
   ],
   [
     'a request that the deadline check rejected is not said to have failed',

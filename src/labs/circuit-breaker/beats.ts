@@ -196,7 +196,7 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
           run.last(flow.fails) === run.now && run.world.audit.state === 'closed'
             ? ' The breaker counts such failures.'
             : ''
-        const caller = run.now - took < run.start ? 'An earlier caller' : 'A caller'
+        const caller = run.now - took < run.start ? 'A call that had begun earlier' : 'A caller'
         return run.world.failedWith === TIMEOUT
           ? {
               title: 'A caller waited, and then failed.',
@@ -215,8 +215,10 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
       onEvent(
         [machine.opens],
         { role: 'harm', object: 'backend' },
-        (_, run) =>
+        ({ seen }, run) =>
           run.since(machine.closes) > 0 &&
+          // Under too much load, another fault can still be what opens the breaker first.
+          rankObstacles(run.world, seen)[0] === QUEUED &&
           run.shows(overloadCycle) && {
             title: 'The full load was too much.',
             text:
