@@ -1,5 +1,6 @@
 import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const comparison: LabComparison<typeof params> = {
   purpose: ({ cure }) =>
@@ -11,4 +12,11 @@ export const comparison: LabComparison<typeof params> = {
       'The controller acted on old metrics and overcorrected.',
       'swings',
     ],
+  explainNoGain({ other, own }) {
+    const saved = other['rejected']! - own['rejected']!
+    const margin = without.gains['rejected']!.margin!
+    return (
+      saved >= 1 && saved < margin && [`A difference of under ${margin} rejections is too small to count.`, 'rejected']
+    )
+  },
 }

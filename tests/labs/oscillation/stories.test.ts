@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { askLastBeat, openLink, tellLink } from '../../explain/ask-beats.ts'
 import { readLinkTexts } from '../link-texts.ts'
 import { readToldText } from '../told-text.ts'
 
@@ -39,3 +40,10 @@ test.each([
 ])('Why does not blame a delay that a low gain made harmless in %s', async (query, answer) =>
   expect((await readLinkTexts(`#/oscillation/play?${query}`)).why).toMatch(answer),
 )
+
+test('a comparison says why a few avoided rejections are no clear gain', async () => {
+  const link = '#/oscillation/play?acts=60000:load=1020;65000:load=1000&at=90000'
+  const { lab, scenario, time } = await openLink(link)
+  const { text } = await askLastBeat(lab, scenario, time, await tellLink(link))
+  expect(text).toContain('too small to count')
+})
