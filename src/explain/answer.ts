@@ -224,20 +224,25 @@ function describePurpose({ declared, lab, period, resolved, scenario, verdict }:
 }
 
 /**
- * Whether the user's run has clearly more or less of the verdict's harm at the end of the compared period than at
+ * Whether either run has clearly more or less of the verdict's harm at the end of the compared period than at
  * `playedTo`, where the story ends. The period can end in a lull between two harms, or beyond what has been played.
  */
-function* differsFromPlayed({ lab, period, scenario, verdict }: Candidate, playedTo: Millis): Replays<boolean> {
+function* differsFromPlayed(pair: Candidate, playedTo: Millis): Replays<boolean> {
+  const { lab, period, resolved, scenario, verdict } = pair
   const figure = findFigure(lab, verdict.charted)
   if (!figure || figure.isBenefit || period.to === playedTo) return false
-  const run = startRun(lab, scenario)
-  const totals: number[] = []
-  for (const time of [period.from, Math.min(period.to, playedTo), Math.max(period.to, playedTo)]) {
-    while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield 0
-    totals.push(figure.read(run.world, run.params, run.now))
+  // A story can quote the other run's total too, but only as far as it has been played.
+  for (const each of period.to < playedTo ? [scenario, resolved.scenario] : [scenario]) {
+    const run = startRun(lab, each)
+    const totals: number[] = []
+    for (const time of [period.from, Math.min(period.to, playedTo), Math.max(period.to, playedTo)]) {
+      while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield 0
+      totals.push(figure.read(run.world, run.params, run.now))
+    }
+    const [start = 0, earlier = 0, later = 0] = totals
+    if (Math.abs(later - earlier) > Math.max(figure.margin ?? 1, CLEAR_DIFFERENCE * (later - start))) return true
   }
-  const [start = 0, earlier = 0, later = 0] = totals
-  return Math.abs(later - earlier) > Math.max(figure.margin ?? 1, CLEAR_DIFFERENCE * (later - start))
+  return false
 }
 
 /** Returns the pair with clauses that name overdue work, for each total that ends with some in either run. */
@@ -270,8 +275,14 @@ export function* findAnswer(catalogLab: AnyLab, declared: LabComparison, inciden
   const isEarly = kind === 'noGain' && period.end === 'open' && sinceAction < EARLY * playSpeedOf(catalogLab)
   // A comparison waits for the recovery only so long. If the user has played further, their own totals are higher.
   const isCutShort = period.to < incident.to && (period.end === 'own' || period.end === 'both')
-  const needsEnd = isCutShort || (yield* differsFromPlayed(pair, incident.to))
-  const advice = isEarly ? ' Play on.' : needsEnd ? ` This counts up to ${formatEventTime(period.to)}.` : ''
+  // If the story ends while the run is failing, the comparison goes on to count a recovery that has not been played.
+  const isAhead =
+    period.to > incident.to && samples.findLast(({ time }) => time <= incident.to)?.own.status.tone === 'failed'
+  const needsEnd = isCutShort || isAhead || (yield* differsFromPlayed(pair, incident.to))
+  const extent = isEarly ? ' Play on.' : needsEnd ? ` This counts up to ${formatEventTime(period.to)}.` : ''
+  // "With retries, …" would otherwise read as the user's own run.
+  const isOfRestored = resolved.other.kind === 'restored' && pair.verdict.subject === 'other'
+  const advice = `${isOfRestored ? ` Your run lacks ${resolved.name}.` : ''}${extent}`
   const { verdict } = judgeComparison(nameOverdue(pair), pair, { fits: (each) => fitsBeat(each + advice) })
   const text = appendFitting(verdict.text + advice, describePurpose(pair))
   const time = findDifference(pair, incident.to) ?? incident.to

@@ -26,3 +26,9 @@ test('the database’s check is blamed for an empty rotation only if nothing els
     blame,
   )
 })
+
+test('a comparison that counts a recovery beyond the story says how far it counts', async () => {
+  expect(await tellEnding('acts=5000:hungShare=0.95;20000:hungShare=0&at=22000')).toMatch(
+    /were served.*This counts up to/,
+  )
+})
