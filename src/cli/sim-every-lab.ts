@@ -7,7 +7,12 @@ import type { AnyLab } from '../contract/lab.ts'
 import { joinFiles } from '../formats/syntax/project.ts'
 import { labsWithBreakingPoints } from '../labs/catalog.ts'
 import { isConfigured, selectConfigured } from '../scenario/breaking-points/list.ts'
-import { explainUnreadText, findChosenEntry, findNameInLab } from '../scenario/config/every-lab.ts'
+import {
+  explainOtherWorkload,
+  explainUnreadText,
+  findChosenEntry,
+  findNameInLab,
+} from '../scenario/config/every-lab.ts'
 import { findRejections, loadImporters } from '../scenario/config/import.ts'
 import { findMatchingLab } from '../scenario/config/matching-lab.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
@@ -67,9 +72,14 @@ async function describeUnread(input: string, labs: readonly AnyLab[]): Promise<s
   const text = joinFiles(readLabFiles([input], importers))
   const matching = findMatchingLab(text, labs)
   const reason = matching ? describeMatchingLab(matching) : await explainUnreadText(labs, text)
-  return reason
-    ? `${input}: ${reason}`
-    : `No lab with breaking points reads ${quoteUntrusted(input)}. Add --lab to see why.`
+  const advice = `To see what a lab reads, add --lab with one of these: ${labs.map(({ id }) => id).join(', ')}.`
+  return `${input}: ${reason || `No lab with breaking points reads this file. ${advice}`}`
+}
+
+/** Returns why a lab's results stay out of the list, if the inputs name no entry and it read another workload. */
+async function explainLeftOut(inputs: readonly string[], lab: AnyLab): Promise<string | undefined> {
+  if (inputs.some((input) => splitImport(input).wanted !== undefined)) return undefined
+  return explainOtherWorkload(lab, joinFiles(readLabFiles(inputs, await loadImporters(lab))))
 }
 
 export async function searchEveryLab(
@@ -93,8 +103,11 @@ export async function searchEveryLab(
       )
   const tried = await Promise.all(labs.map((lab) => importInto(lab, args, importAs(lab))))
   const readers = tried.filter((reader) => reader !== undefined)
-  const searched = selectConfigured(readers, ({ imported }) => isConfigured(imported.rules?.breakingPoints, imported))
+  const leftOut = await Promise.all(readers.map(({ lab }) => explainLeftOut(args.import, lab)))
+  const listed = leftOut.every(Boolean) ? readers : readers.filter((_, index) => !leftOut[index])
+  const searched = selectConfigured(listed, ({ imported }) => isConfigured(imported.rules?.breakingPoints, imported))
   const notices = searched.flatMap(({ imported, lab }) => imported.importNotices.map((line) => `${lab.id}: ${line}`))
+  if (listed !== readers) notices.push(...leftOut.filter((reason) => reason !== undefined))
   for (const input of args.import) {
     const own = readers.filter((reader) => reader.args.import.includes(input)).map(({ lab }) => lab)
     const others = labs.filter((lab) => !own.includes(lab))

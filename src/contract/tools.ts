@@ -85,6 +85,7 @@ export type ImportResult<P extends Params> =
       readonly names?: readonly string[]
       /** If an entry was selected by name, all of its names, such as its path and its upstream. */
       readonly aliases?: readonly string[]
+      readonly workload?: ImportedWorkload
       readonly question?: ImportQuestion
       readonly unreadValues?: readonly UnreadValue[]
       /**
@@ -114,6 +115,12 @@ export interface ImportWorld<P extends Params = Params> {
 /** Everything that a lab declares for filling in the values that no imported file gives. */
 export interface ImportRules extends ImportWorld {
   readonly breakingPoints: LabBreakingPoints | undefined
+}
+
+/** In a file with several Kubernetes workloads, the one that an entry belongs to. Labs read the main one by default. */
+export interface ImportedWorkload {
+  readonly name: string
+  readonly isMain: boolean
 }
 
 /** A choice that the text leaves open, and that changes the settings. */

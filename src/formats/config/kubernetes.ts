@@ -7,7 +7,7 @@ export type KubernetesObjectsResult =
   { readonly objects: readonly Fields[]; readonly errors: readonly ImportFailure[] } | ImportFailure
 
 /** Flattens lists and templates into their objects. */
-function members(value: unknown): readonly Fields[] {
+export function members(value: unknown): readonly Fields[] {
   if (Array.isArray(value)) return value.flatMap(members)
   if (!isFields(value)) return []
   const { items, kind, objects } = value

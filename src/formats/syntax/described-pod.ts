@@ -19,6 +19,13 @@ interface DescribedContainer {
   readonly probes: Map<string, string>
 }
 
+/** Returns a probe's handler as a manifest's field, if it is one that can decide a result. */
+function handlerOf(line: string): string {
+  const [, command] = /^[^:]*: +exec \[(.{1,2000})\] delay=/.exec(line) ?? []
+  if (command) return `exec: { command: [${JSON.stringify(command)}] }, `
+  return /^[^:]*: +tcp-socket /.test(line) ? 'tcpSocket: {}, ' : ''
+}
+
 function listProbedContainers(text: string): readonly DescribedContainer[] {
   const containers: DescribedContainer[] = []
   let isInit = false
@@ -39,7 +46,7 @@ function listProbedContainers(text: string): readonly DescribedContainer[] {
     if (current.probes.has(kind)) current = begin()
     const timers = `initialDelaySeconds: ${delay}, timeoutSeconds: ${timeout}, periodSeconds: ${period}`
     const thresholds = `successThreshold: ${success}, failureThreshold: ${failure}`
-    current.probes.set(kind, `${kind.toLowerCase()}Probe: { ${timers}, ${thresholds} }`)
+    current.probes.set(kind, `${kind.toLowerCase()}Probe: { ${handlerOf(line)}${timers}, ${thresholds} }`)
   }
   return containers.filter(({ probes }) => probes.size > 0)
 }

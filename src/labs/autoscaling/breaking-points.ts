@@ -46,6 +46,9 @@ function timeToScale(values: ScalingParams): Millis {
 const fleetCapacity = ({ capacity, heavier }: ScalingParams, instances: number): number =>
   (capacity * instances) / heavier
 
+/** The load that the largest fleet serves at its CPU limit. */
+const peakCapacity = (values: ScalingParams): number => fleetCapacity(values, values.maxInstances) * values.burstCpu
+
 /** The share of the largest fleet's capacity at which a ramp ends, so that only the speed of scaling can fail. */
 const RAMP_PEAK = 0.8
 /** A ramp that multiplies the load by less than this does not test scaling. */
@@ -53,7 +56,7 @@ const MIN_RAMP_FACTOR = 1.5
 
 /** The multiple of the usual load at which a ramp ends, rounded down to a half. */
 const rampFactorOf = (values: ScalingParams): number =>
-  Math.min(1000, Math.floor((2 * RAMP_PEAK * fleetCapacity(values, values.maxInstances)) / values.rate) / 2)
+  Math.min(1000, Math.floor((2 * RAMP_PEAK * peakCapacity(values)) / values.rate) / 2)
 
 /** Returns how many instances of this capacity are needed to serve the load without triggering a scale-up. */
 const instancesAtRest = (values: ScalingParams, capacity: number): number =>
@@ -106,6 +109,11 @@ function describeMetrics(values: ScalingParams): readonly (string | false)[] {
   ]
 }
 
+/** The scheduler reserves only a pod's request, and the instance capacity is for that much CPU. */
+const describeBurst = ({ burstCpu }: ScalingParams): string | false =>
+  burstCpu > 1 &&
+  `It assumes that a pod can use its CPU limit of ${formatSetting(burstCpu, 'x')} its request, which needs spare CPU on its node.`
+
 const describeScaling = (values: ScalingParams): readonly (string | false)[] => [
   'It assumes that CPU limits the service, that there is room for new instances, and that they get their share of ' +
     'the traffic at once.',
@@ -113,6 +121,7 @@ const describeScaling = (values: ScalingParams): readonly (string | false)[] => 
   values.policy === 'hpa' &&
     values.hpaOnRequests &&
     'It starts with running pods. If KEDA has scaled to zero, the first requests fail or wait until a pod has started.',
+  describeBurst(values),
   ...describeMetrics(values),
 ]
 
@@ -187,7 +196,7 @@ const scaleUpPoint: BreakingPoint<ScalingParams> = {
 const scaleDownPoint: BreakingPoint<ScalingParams> = {
   key: 'scaleDown',
   question: 'How soon are idle pods removed?',
-  quantityPhrase: 'A time without load',
+  quantityPhrase: 'An idle period of',
   passedAs: 'enough',
   quantity: { kind: 'argument', act: 'surge', key: 'lasts' },
   isOnlyInTestRuns: true,
@@ -227,8 +236,8 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
   // The assumed load keeps the minimum number of instances just below the CPU utilization that triggers scaling up.
   assume: (values) => ({
     startUp: values.startUp,
-    // A CPU limit is not imported, and decides whether the pods can reach a high target at all.
-    ...(values.policy === 'hpa' && thresholdOf(values) > values.burstCpu && { burstCpu: values.burstCpu }),
+    // The CPU limit decides how much load a pod can take, and whether it can reach a high target at all.
+    ...(values.policy === 'hpa' && { burstCpu: values.burstCpu }),
     // The cluster has room for the largest fleet.
     ...(values.maxInstances > params.places.default && { places: values.maxInstances }),
     rate: roundDown(0.9 * scaleUpLevelOf(values) * fleetCapacity(values, Math.max(1, values.minInstances))),
@@ -265,7 +274,7 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
     {
       key: 'ramp',
       question: 'How fast can scaling follow the load?',
-      quantityPhrase: 'A ramp-up time',
+      quantityPhrase: 'A ramp-up time of',
       quantity: { kind: 'setting', key: 'period' },
       isOnlyInTestRuns: true,
       typical: MINUTE,
@@ -298,11 +307,12 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
       settings: ['maxInstances'],
       circumstances: ['capacity'],
       whyNot: whyNotWithoutRequests,
-      caveats: (values) => ['It assumes that the fleet has reached its maximum.', ...describeMetrics(values)],
-      range: (values) => [
-        fleetCapacity(values, values.maxInstances) / 10,
-        fleetCapacity(values, values.maxInstances) * 3,
+      caveats: (values) => [
+        'It assumes that the fleet has reached its maximum.',
+        describeBurst(values),
+        ...describeMetrics(values),
       ],
+      range: (values) => [peakCapacity(values) / 10, peakCapacity(values) * 3],
       testRun(values) {
         const maximum = formatCount(values.maxInstances, 'instances')
         const until = Math.max(10 * MINUTE, 3 * timeToScale(values))

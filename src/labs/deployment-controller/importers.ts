@@ -9,7 +9,7 @@ import { params, stepWeightParamNames } from './params/index.ts'
 const releaseImport: Importer<typeof params> = {
   key: 'release',
   label: 'Import a rollout',
-  help: 'A Deployment, an Argo Rollout with its AnalysisTemplate, or a Flagger Canary.',
+  help: 'A Deployment, an Argo Rollout with its AnalysisTemplate, a Flagger Canary or Helm values.',
   group: 'mechanism',
   selects: ({ strategy }) => (strategy === 'rolling' ? [] : ['strategy']),
   accept: '.yaml,.yml,.json',
@@ -30,7 +30,14 @@ const releaseImport: Importer<typeof params> = {
         : []
     const judge = plan.limit === undefined ? undefined : 'threshold'
     const result = toImportResult(params, { ...plan, ...listed, judge, pipeline: false }, [...read.notices, ...cut])
-    return 'failed' in result ? result : { ...result, ...(read.names.length > 0 && { names: read.names }) }
+    if ('failed' in result) return result
+    const { assumed, workload, names } = read
+    return {
+      ...result,
+      ...(assumed.length > 0 && { assumed }),
+      ...(names.length > 0 && { names }),
+      ...(workload && { workload }),
+    }
   },
 }
 

@@ -21,6 +21,16 @@ const KILLS_OF_A_LOOP = 3
 
 const hasLiveness = ({ liveReads }: HealthParams): boolean => liveReads !== 'none'
 
+/** Whether a probe needs no response from the process. The kernel accepts a connection even for a stalled one. */
+const isShallow = (values: HealthParams, probe: 'liveness' | 'readiness'): boolean =>
+  [probe, 'both'].includes(values.shallowProbes) &&
+  (probe === 'liveness' ? values.liveReads : values.readyReads) === 'own'
+
+const SHALLOW_PASSES = 'A check of a port (tcpSocket), a file or a process ID usually passes while the process stalls.'
+
+const hasShallowProbe = (values: HealthParams): boolean =>
+  isShallow(values, 'liveness') || isShallow(values, 'readiness')
+
 /** The longest time from a pod's start, or from a fault, until its probes have failed often enough to kill it. */
 const timeToKill = (values: HealthParams): Millis =>
   (values.startupProbe
@@ -97,7 +107,7 @@ function meetsLastProbe({ liveFall, livePeriod, liveTimeout }: HealthParams, sta
 /** Says after which stall a pod can lose its traffic, unless that is later than the `held` one. */
 function describeStalledReadiness(values: HealthParams, held = Infinity): string | false {
   const stall = shortestFailingStall(values.readyPeriod, values.readyTimeout, values.readyFall)
-  const isRemoved = values.rotationBy === 'readiness' && values.readyReads !== 'none' && stall <= held
+  const isRemoved = values.rotationBy === 'readiness' && routingTimeout(values) < Infinity && stall <= held
   return isRemoved && `Readiness can take the pod out of rotation after a stall of ${formatDuration(stall)}.`
 }
 
@@ -105,12 +115,13 @@ function describeStalledReadiness(values: HealthParams, held = Infinity): string
 const failsAtOnce = ({ lbRules, rotationBy }: HealthParams): boolean => rotationBy === 'active' && lbRules === 'envoy'
 
 /** The timeout of the probe or active check that takes a pod out of rotation. Infinity if there is none. */
-function routingTimeout({ lbTimeout, readyReads, readyTimeout, rotationBy }: HealthParams): Millis {
-  if (rotationBy === 'active') return lbTimeout
-  return readyReads === 'none' ? Infinity : readyTimeout
+function routingTimeout(values: HealthParams): Millis {
+  if (values.rotationBy === 'active') return values.lbTimeout
+  return values.readyReads === 'none' || isShallow(values, 'readiness') ? Infinity : values.readyTimeout
 }
 
-const livenessTimeout = (values: HealthParams): Millis => (hasLiveness(values) ? values.liveTimeout : Infinity)
+const livenessTimeout = (values: HealthParams): Millis =>
+  hasLiveness(values) && !isShallow(values, 'liveness') ? values.liveTimeout : Infinity
 
 const shortestTimeout = (values: HealthParams): Millis => Math.min(routingTimeout(values), livenessTimeout(values))
 
@@ -120,7 +131,7 @@ const shortestTimeout = (values: HealthParams): Millis => Math.min(routingTimeou
  */
 const withWaitingProbes = (values: HealthParams): Partial<HealthParams> => ({
   ...(routingTimeout(values) < Infinity && { readyReads: 'critical' }),
-  ...(hasLiveness(values) && { liveReads: 'critical' }),
+  ...(livenessTimeout(values) < Infinity && { liveReads: 'critical' }),
   checkMode: 'parallel',
   dbCritical: true,
   dbTimeout: 10 * shortestTimeout(values),
@@ -129,13 +140,12 @@ const withWaitingProbes = (values: HealthParams): Partial<HealthParams> => ({
 
 /** Returns what the probe with the shortest timeout does to a slow pod. At equal timeouts, a restart is the worse. */
 function slowPodFailure(values: HealthParams): Pick<TestRun, 'failure' | 'failureText'> {
-  const timeOut = 'time out (here on a slow database)'
   if (livenessTimeout(values) <= routingTimeout(values))
-    return { failure: [{ part: 'flow.kills' }], failureText: `probes ${timeOut}, and liveness restarts the pod` }
+    return { failure: [{ part: 'flow.kills' }], failureText: 'probes time out, and liveness restarts the pod' }
   const checks = values.rotationBy === 'active' ? 'active checks' : 'readiness probes'
   return {
     failure: [{ probe: 'removals', atLeast: 1 }],
-    failureText: `${checks} ${timeOut}, and the pod leaves the rotation`,
+    failureText: `${checks} time out, and the pod leaves the rotation`,
   }
 }
 
@@ -183,8 +193,11 @@ function whatIfOutageHarms(values: HealthParams): WhatIf<HealthParams> | undefin
     const text = `${describeEjectionLimit(values)}If Envoy exceeds its max ejection percentage, as it could before 1.28`
     return { text, set: { outlierShare: 1 } }
   }
-  if (readyReads === 'own') return { text: 'If readiness checks the database', set: { readyReads: 'critical' } }
-  return liveReads === 'own' ? { text: 'If liveness checks the database', set: { liveReads: 'critical' } } : undefined
+  if (readyReads === 'own' && !isShallow(values, 'readiness'))
+    return { text: 'If readiness checks the database', set: { readyReads: 'critical' } }
+  return liveReads === 'own' && !isShallow(values, 'liveness')
+    ? { text: 'If liveness checks the database', set: { liveReads: 'critical' } }
+    : undefined
 }
 
 export const breakingPoints: LabBreakingPoints<HealthParams> = {
@@ -244,9 +257,14 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       isOnlyInTestRuns: true,
       typical: 2 * SECOND,
       settings: ['liveTimeout', 'readyTimeout', 'lbTimeout'],
-      whyNot: (values) =>
-        shortestTimeout(values) < Infinity ? undefined : 'There is no liveness or readiness probe to time out.',
+      whyNot(values) {
+        if (shortestTimeout(values) < Infinity) return undefined
+        return hasShallowProbe(values)
+          ? `No probe waits for a response. ${SHALLOW_PASSES}`
+          : 'There is no liveness or readiness probe to time out.'
+      },
       caveats: ({ startupProbe, startupTimeout }, held = 0) => [
+        'To slow the endpoint down, the test runs make it wait for a database.',
         startupProbe &&
           startupTimeout <= held &&
           `A starting pod must respond within the startup probe’s timeout of ${formatDuration(startupTimeout)}.`,
@@ -272,10 +290,13 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
       quantity: { kind: 'length', act: 'hungShare' },
       typical: 15 * SECOND,
       settings: ['livePeriod', 'liveFall', 'liveTimeout'],
-      whyNot: (values) =>
-        hasLiveness(values)
-          ? undefined
-          : `There is no liveness probe to restart a pod. ${describeStalledReadiness(values) || ''}`.trim(),
+      whyNot(values) {
+        if (livenessTimeout(values) < Infinity) return undefined
+        const reason = hasLiveness(values)
+          ? `Liveness does not restart a stalled pod. ${SHALLOW_PASSES}`
+          : 'There is no liveness probe to restart a pod.'
+        return `${reason} ${describeStalledReadiness(values) || ''}`.trim()
+      },
       isTie: meetsLastProbe,
       maxHeld: ({ liveFall, livePeriod, liveTimeout }) => shortestFailingStall(livePeriod, liveTimeout, liveFall),
       caveats: (values, held) => [describeStalledReadiness(values, held)],
@@ -322,10 +343,12 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
         values.outliers && 'Each service gets that request rate, through one proxy.',
         failsAtOnce(values) && 'One 503 fails Envoy’s check, as it does without retriable_statuses.',
       ],
-      whyNot: (values) =>
-        shortestTimeout(values) < Infinity || values.outliers
-          ? undefined
-          : 'There is no probe to restart a pod or to take it out of the rotation.',
+      whyNot(values) {
+        if (shortestTimeout(values) < Infinity || values.outliers) return undefined
+        return hasShallowProbe(values)
+          ? 'The probes check only a port (tcpSocket), a file or a process ID, so no probe queries the database.'
+          : 'There is no probe to restart a pod or to take it out of the rotation.'
+      },
       range: (values) => [SECOND / 10, Math.max(10 * MINUTE, 2 * timeToRemove(values), 2 * timeToFailLiveness(values))],
       testRun(values, length, phase) {
         const restarts = restartsInOutage(values)

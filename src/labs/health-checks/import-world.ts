@@ -5,7 +5,14 @@ import type { params } from './params/index.ts'
 export const CONCURRENCY_LIMIT = 4
 
 export const importWorld: ImportWorld<typeof params> = {
-  off: { liveReads: 'none', readyReads: 'none', startupProbe: false, outliers: false, panicThreshold: 0 },
+  off: {
+    liveReads: 'none',
+    readyReads: 'none',
+    startupProbe: false,
+    shallowProbes: 'none',
+    outliers: false,
+    panicThreshold: 0,
+  },
   surroundings: {
     arrivalRate: 4,
     replicas: 2,

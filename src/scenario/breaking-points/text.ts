@@ -59,8 +59,10 @@ function describeValues(result: BreakingPointResult): string {
   const alwaysPasses = passedAs ? `is always ${passedAs}` : 'always holds'
   if (breaks?.value === result.range[0])
     return `No tested value ${passes}. Even at ${formatValue(result, breaks.value)}, ${failure}.`
+  // "An idle period of 6 min or more", but "Traffic down to 2/s".
+  const isMinimum = isLessWorse(result) && quantityPhrase.endsWith(' of')
   const held = holds
-    ? `${quantityPhrase} ${formatReach(result, holds.value)} ${passes}`
+    ? `${quantityPhrase} ${isMinimum ? `${formatValue(result, holds.value)} or more` : formatReach(result, holds.value)} ${passes}`
     : `No tested value ${alwaysPasses}`
   const broken = describeFailure(result, result, failure)
   if (broken) return `${held}. ${capitalize(broken)}.`

@@ -11,6 +11,8 @@ export interface ChosenEntry {
   readonly names: readonly string[]
   /** The names of the entries that were not chosen. */
   readonly others: readonly string[]
+  /** The entry's workload, if the file has several. */
+  readonly workload?: string
 }
 
 export interface LabImport extends ImportedFiles {
@@ -39,7 +41,11 @@ export async function findNameInLab(
     const read = await importText(importers, text, name)
     if (!('failed' in read) && read.some(({ names }) => names)) return { name }
   }
-  return first.some(({ names = [] }) => chosen.others.includes(names[0] ?? '')) ? undefined : {}
+  const isPassedOver = ({ names = [], workload }: TextImport): boolean =>
+    workload && chosen.workload !== undefined
+      ? workload.name !== chosen.workload
+      : chosen.others.includes(names[0] ?? '')
+  return first.some(isPassedOver) ? undefined : {}
 }
 
 async function readChosen(
@@ -51,19 +57,45 @@ async function readChosen(
   return entry ? importText(await loadMechanismImporters(lab), text, entry.name) : []
 }
 
-/** Imports a text into each lab that can read it. Also returns the error of each lab that recognises but rejects it. */
+/** Returns why a lab's results stay out of a file's list, if all that it read is about another workload. */
+function describeOtherWorkload(lab: AnyLab, reads: readonly TextImport[] | ImportError): string | undefined {
+  if ('failed' in reads || reads.length === 0 || !reads.every(({ workload }) => workload?.isMain === false))
+    return undefined
+  return (
+    `The lab “${lab.title}” gives no results, because it cannot read the file’s main workload. ` +
+    `For those of ${reads[0]?.names?.[0]}, choose that entry.`
+  )
+}
+
+/** Returns why a lab's results stay out of the list for a text in which the user chose no entry, if they do. */
+export const explainOtherWorkload = async (lab: AnyLab, text: string): Promise<string | undefined> =>
+  describeOtherWorkload(lab, await readChosen(lab, text))
+
+/**
+ * Imports a text into each lab that can read it. Also returns the error of each lab that recognises but rejects it.
+ * A lab that reads only another workload is left out if one of these labs, or the caller (`isMainRead`), reads the main
+ * one.
+ */
 export async function importIntoLabs(
   labs: readonly AnyLab[],
   text: string,
   chosen?: ChosenEntry,
+  isMainRead = false,
 ): Promise<{ readonly imports: readonly LabImport[]; readonly rejections: readonly string[] }> {
   const imports: LabImport[] = []
   const rejections: string[] = []
   const reads = await Promise.all(labs.map(async (lab) => [lab, await readChosen(lab, text, chosen)] as const))
-  for (const [lab, read] of reads) {
+  const asides = reads.map(([lab, read]) => (chosen ? undefined : describeOtherWorkload(lab, read)))
+  const hasMain = reads.some(([, read], index) => !('failed' in read) && !asides[index])
+  for (const [index, [lab, read]] of reads.entries()) {
     if ('failed' in read) {
       if (read.cause === 'content' && !read.isOtherData)
         rejections.push(`The lab “${lab.title}” cannot read this text, so it gives no results. ${read.failed}`)
+      continue
+    }
+    const aside = (hasMain || isMainRead) && asides[index]
+    if (aside) {
+      rejections.push(aside)
       continue
     }
     const given = read.flatMap(({ set }) => Object.entries(set)).filter(([, value]) => value !== undefined)
@@ -86,8 +118,9 @@ export async function explainUnreadText(labs: readonly AnyLab[], text: string): 
 }
 
 /** Returns the names of the entry that an import selected as `wanted`, and the names of the other entries. */
-export const toChosenEntry = (wanted: string, { aliases = [], names = [] }: TextImport): ChosenEntry => ({
-  names: [wanted, ...aliases],
+export const toChosenEntry = (wanted: string, { aliases = [], names = [], workload }: TextImport): ChosenEntry => ({
+  names: [wanted, ...aliases, ...(workload ? [workload.name] : [])],
+  ...(workload && { workload: workload.name }),
   others: names.filter((name) => name !== wanted && !aliases.includes(name)),
 })
 

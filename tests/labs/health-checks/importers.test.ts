@@ -80,7 +80,7 @@ describe('import notices', () => {
     [{ periodSecond: 5, x: 1 }, 'Ignored in livenessProbe: periodSecond, x.'],
     [null, 'Ignored livenessProbe because it is not an object.'],
     [[1], 'Ignored livenessProbe because it is not an object.'],
-    [{ exec: { command: ['true'] } }, "Ignored the probe handlers (exec). Probes call the lab's endpoints instead."],
+    [{ exec: { command: ['check'] } }, "Ignored the probe handlers (exec). Probes call the lab's endpoints instead."],
   ])('%o', (probe, notice) => {
     expect(noticesOf(probe)).toEqual([notice])
   })

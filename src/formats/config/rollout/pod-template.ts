@@ -3,6 +3,7 @@ import { parseDuration } from '../../syntax/duration.ts'
 import { isFields } from '../../syntax/fields.ts'
 import { blockIf, type Notice } from '../../syntax/notice.ts'
 import { FieldReader, fieldOf, itemsOf, scalarText } from '../../syntax/source.ts'
+import { IS_PARTIAL } from '../helm-workloads.ts'
 import { isSidecar } from '../kubernetes.ts'
 import { type ReleasePlan, withDefaults } from './plan.ts'
 
@@ -149,7 +150,8 @@ export function readPodTemplate(template: unknown, notices: Notice[]): ReleasePl
     ...blockIf(isTighter, ['startLimit'], 'Another container’s probes allow a shorter start than the main one’s.'),
   )
   const including = probes.length > 0 ? ` Of ${probes.join(', ')}, only the time allowed for a start is used.` : ''
-  const readinessProbe = readReadiness(main, containers)
+  const shown = readReadiness(main, containers)
+  const readinessProbe = shown === 'missing' && IS_PARTIAL in template ? undefined : shown
   const unprobed =
     readinessProbe === 'missing'
       ? ' It has no readiness probe, so a new pod gets requests while it starts. The lab omits those failures.'

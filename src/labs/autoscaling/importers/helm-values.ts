@@ -1,8 +1,10 @@
 import { formatList } from '../../../base/word-list.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
+import { isEmpty, isSwitchedOn, renderPodTemplate } from '../../../formats/config/helm-workloads.ts'
+import { camelCase } from '../../../formats/syntax/accounting.ts'
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
-import type { Notice } from '../../../formats/syntax/notice.ts'
-import { FieldReader, scalarText } from '../../../formats/syntax/source.ts'
+import { blockIf, type Notice } from '../../../formats/syntax/notice.ts'
+import { FieldReader, fieldOf, scalarText } from '../../../formats/syntax/source.ts'
 
 /** Maximum nesting depth to search. Subchart values are four levels deep. */
 const MAX_DEPTH = 5
@@ -29,38 +31,55 @@ export function findAutoscalingValues(value: unknown, path: readonly string[] = 
   })
 }
 
-export const isEnabled = ({ values }: AutoscalingValues): boolean =>
-  new FieldReader(values, 'values').flag('enabled') !== false
+export const isEnabled = ({ parent, values }: AutoscalingValues): boolean =>
+  isSwitchedOn(values) && isSwitchedOn(parent)
 
-/** Charts leave a value out by setting it to an empty string, list or object. */
-const isEmpty = (value: unknown): boolean =>
-  value === '' || (typeof value === 'object' && Object.keys(value ?? {}).length === 0)
+/** Matches the keys under which charts take a target for a resource's utilization. One without a resource means CPU. */
+const TARGET_KEYS = {
+  cpu: /^(target|average)*(cpu(target|average|utilization|percent(age)?)*|utilization(percent(age)?)?)$/i,
+  memory: /^(target|average)*mem(ory)?(target|average|utilization|percent(age)?)*$/i,
+}
 
-/** Converts an autoscaling block to the HPA that a `helm create` chart would render, and lists its other keys. */
+/** The setting that an unknown key could decide, by the words in its name. */
+const UNKNOWN_KEYS = [
+  [/mem/i, 'hpaOnMemory'],
+  [/cpu|utilization/i, 'hpaCpu'],
+  [/metric|trigger|target(?!Ref|Kind)|template/i, 'hpaOnRequests'],
+  [/behaviou?r|scaleUp|scaleDown|stabiliz/i, 'hpaDownWindow'],
+] as const
+
+/** Reads a resource's target from a key such as `targetCPU`, or from a block such as `cpu: { enabled, target… }`. */
+function takeTarget(source: FieldReader, keys: readonly string[], name: 'cpu' | 'memory', block: unknown) {
+  if (isFields(block) && !isSwitchedOn(block)) return source.take(name) && undefined
+  const inner = Object.entries(isFields(block) ? block : {}).find(([key]) => /utilization|^target$/i.test(key))
+  const isInner = inner !== undefined && !isFields(inner[1]) && fieldOf(block, 'targetType') !== 'AverageValue'
+  if (isInner) return source.take(name) && inner[1]
+  const key = keys.find((item) => TARGET_KEYS[name].test(item))
+  return key && source.take(key)
+}
+
+/** Converts an autoscaling block to the HPA and the workload that a chart would render, and lists its other keys. */
 export function renderHelmValues({ parent, path, values }: AutoscalingValues): {
   readonly object: Fields
+  readonly target: Fields
   readonly notices: readonly Notice[]
   readonly assumed: readonly string[]
 } {
-  const filled = Object.fromEntries(Object.entries(values).filter(([, value]) => !isEmpty(value)))
+  const entries = Object.entries(values).filter(([, value]) => !isEmpty(value))
+  const filled = Object.fromEntries(entries.map(([key, value]) => [camelCase(key), value]))
   const source = new FieldReader(filled, path.join('.').slice(0, 120))
   source.flag('enabled')
-  const resource = (name: string, prefix: string) => {
-    const key = ['UtilizationPercentage', 'Utilization', '']
-      .map((suffix) => prefix + suffix)
-      .find((item) => source.has(item))
-    return key ? [{ type: 'Resource', resource: { name, target: { averageUtilization: source.take(key) } } }] : []
+  const scalars = Object.keys(filled).filter((key) => typeof filled[key] !== 'object')
+  const resource = (name: 'cpu' | 'memory') => {
+    const averageUtilization = takeTarget(source, scalars, name, filled[name])
+    return averageUtilization ? [{ type: 'Resource', resource: { name, target: { averageUtilization } } }] : []
   }
   const minReplicas = source.take('minReplicas')
   const maxReplicas = source.take('maxReplicas')
   const spec = {
     minReplicas,
     maxReplicas: maxReplicas ?? Math.max(ASSUMED_MAX_REPLICAS, 2 * Number(scalarText(minReplicas)) || 0),
-    metrics: [
-      ...resource('cpu', 'targetCPU'),
-      ...resource('memory', 'targetMemory'),
-      ...(source.list('metrics') ?? []),
-    ],
+    metrics: [...resource('cpu'), ...resource('memory'), ...(source.list('metrics') ?? [])],
     behavior: source.take('behavior'),
   }
   const omitted = Object.entries({
@@ -69,10 +88,20 @@ export function renderHelmValues({ parent, path, values }: AutoscalingValues): {
     hpaCpu: spec.metrics.length === 0 && 'a CPU target of 80%',
   }).flatMap(([key, text]) => (text ? [{ key, text }] : []))
   const guesses = formatList(omitted.map(({ text }) => text))
+  const unknown = Object.keys(filled).filter((key) => source.has(key) && filled[key] !== false)
+  const blocking = unknown.flatMap((key) => {
+    const [, setting] = UNKNOWN_KEYS.find(([words]) => words.test(key)) ?? []
+    return setting ? blockIf(true, [setting], `Only the chart knows what ${key.slice(0, 60)} does.`) : []
+  })
   const status = { currentReplicas: parent['replicaCount'] ?? parent['replicas'] }
   return {
     object: { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', spec, status },
-    notices: [...source.finish(), ...noticeIf(guesses, `Assumed in place of the chart’s own values: ${guesses}.`)],
+    target: { spec: { template: renderPodTemplate(parent) } },
+    notices: [
+      ...blocking,
+      ...source.finish(),
+      ...noticeIf(guesses, `Assumed in place of the chart’s own values: ${guesses}.`),
+    ],
     assumed: omitted.map(({ key }) => key),
   }
 }

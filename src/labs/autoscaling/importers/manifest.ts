@@ -3,12 +3,18 @@ import { formatList } from '../../../base/word-list.ts'
 import type { ImportResult } from '../../../contract/tools.ts'
 import type { HpaSpec } from '../../../engines/autoscaling/hpa/spec.ts'
 import { type Named, selectEntry } from '../../../formats/config/choose.ts'
-import { podSpecOf, readObjects } from '../../../formats/config/kubernetes.ts'
+import { isSidecar, podSpecOf, readObjects } from '../../../formats/config/kubernetes.ts'
+import {
+  identifyWorkload,
+  rankWorkloads,
+  WORKLOAD_MENTION,
+  withMainFirst,
+} from '../../../formats/config/main-workload.ts'
 import { readReadinessWait } from '../../../formats/config/rollout/pod-template.ts'
 import { parseDuration } from '../../../formats/syntax/duration.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import { describeFailures, type Notice, reportNotices } from '../../../formats/syntax/notice.ts'
-import { fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
+import { FieldReader, fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { parseHpa } from '../../../kits/hpa-manifest/hpa.ts'
 import { ManifestReader } from '../../../kits/hpa-manifest/manifest-reader.ts'
 import { importWorld } from '../import-world.ts'
@@ -18,12 +24,15 @@ import { parseScaledObject } from './keda.ts'
 import { hpaToSettings, type WorkloadInfo } from './settings.ts'
 
 /** Matches YAML documents that may contain an autoscaler or its workload. */
-const MENTION =
-  /HorizontalPodAutoscaler|ScaledObject|m(ax|in)Replicas|targetCPU|kind["']?:\s*["']?(Deployment|StatefulSet|ReplicaSet|Rollout)/
+const MENTION = new RegExp(`m(ax|in)Replicas|targetCPU|ReplicaSet|${WORKLOAD_MENTION.source}`)
 
 /** An autoscaler that the user can select. */
 interface Candidate extends Named {
   readonly object: Fields
+  /** The name of the scaled workload. */
+  readonly workload: string | undefined
+  /** The scaled workload, if the text shows any of it. */
+  readonly target: Fields | undefined
   readonly notices: readonly Notice[]
   /** The settings that the text leaves to a Helm chart. */
   readonly assumed?: readonly string[]
@@ -67,6 +76,7 @@ function findCandidates(objects: readonly Fields[]): readonly Candidate[] {
       .map((block) => ({
         name: block.path.join('.').slice(0, 60),
         aliases: block.path,
+        workload: block.path.length > 1 ? block.path[0] : '',
         locate: () => block.path,
         ...renderHelmValues(block),
       }))
@@ -77,6 +87,10 @@ function findCandidates(objects: readonly Fields[]): readonly Candidate[] {
       name,
       aliases: [name, ...prefixes.map((prefix) => `${prefix}/${name}`), targetOf(object)],
       object,
+      workload: targetOf(object),
+      get target() {
+        return findWorkload(object, objects)
+      },
       notices: describeIncomplete(object),
       locate: () => scalers.slice(0, index + 1).map(({ kind }) => String(kind)),
     }
@@ -90,7 +104,8 @@ export async function readHpa(text: string, wanted?: string): Promise<ImportResu
   const read = await readObjects(text, MENTION)
   if ('failed' in read) return read
   const { errors, objects } = read
-  const candidates = findCandidates(objects)
+  const workloads = rankWorkloads(objects)
+  const candidates = withMainFirst(findCandidates(objects), workloads)
   if (candidates.length === 0) {
     const [disabled] = objects.flatMap((object) => findAutoscalingValues(object))
     return disabled
@@ -106,12 +121,13 @@ export async function readHpa(text: string, wanted?: string): Promise<ImportResu
   }
   const chosen = selectEntry(candidates, wanted)
   if ('failed' in chosen) return chosen
-  const { locate, notices, object } = chosen.taken
+  const { locate, notices, object, target } = chosen.taken
   const parsed = object['kind'] === 'ScaledObject' ? parseScaledObject(object) : parseHpa(object)
   if ('failed' in parsed) return { ...parsed, near: [...locate(), ...(parsed.near ?? [])] }
   const workload = new ManifestReader()
-  const target = findWorkload(object, objects)
   const result = hpaToSettings(parsed.spec, readWorkload(object, target, workload), parsed.plan)
+  const cpuLimit = readCpuLimit(target)
+  if (cpuLimit) result.put('burstCpu', cpuLimit)
   const podRequests = classifyRequests(object, parsed.spec, target)
   if (podRequests) result.put('podRequests', podRequests)
   const startUp = readReadinessWait(fieldOf(target, 'spec', 'template'))
@@ -128,6 +144,7 @@ export async function readHpa(text: string, wanted?: string): Promise<ImportResu
       set: result.set,
       ...(assumed.length > 0 && { assumed }),
       ...chosen.choice,
+      ...identifyWorkload(chosen.taken.workload, workloads),
       ...reportNotices(all.flat()),
     }
   )
@@ -175,6 +192,22 @@ function classifyRequests(scaler: Fields, { metrics }: HpaSpec, workload: Fields
     /"container(Resource|Name)"/.test(JSON.stringify(scaler['spec'])) ||
     fieldOf(workload && podSpecOf(workload), 'resources')
   return isShown && !isExempt ? 'missing' : undefined
+}
+
+/**
+ * Returns the main container's CPU limit as a multiple of the pod's request, rounded down to a hundredth. Returns
+ * undefined unless the text gives both, because only the node limits a container without a limit.
+ */
+function readCpuLimit(workload: Fields | undefined): number | undefined {
+  const containers = containersOf(workload)
+  const cores = (container: unknown, key = findRequest(container, 'cpu') ?? 'requests'): number =>
+    new FieldReader(fieldOf(container, 'resources', key), key).quantity('cpu') ?? 0
+  const limit = cores(
+    containers.find((container) => !isSidecar(container)),
+    'limits',
+  )
+  const request = containers.reduce<number>((sum, container) => sum + cores(container), 0)
+  return limit && request ? Math.max(1, Math.floor((100 * limit) / request + 1e-9) / 100) : undefined
 }
 
 /** The longest lag that the lab accepts. */

@@ -31,3 +31,9 @@ export function readCommandTimeout(command: string): Millis {
 
 /** Whether a command runs a script, whose own timeouts the manifest does not show. */
 export const runsScript = (command: string): boolean => /\.(?:sh|py|js)\b/.test(command)
+
+/** Whether a command is a single check of a file, a process ID or a port, and so needs no response from the process. */
+export const isShallowCommand = (command: string): boolean =>
+  /^(?:\S*sh -\w*c )?(?:\S*\/)?(?:true|exit 0|echo|cat|ls|stat|test -[ef]|pgrep|pidof|nc -\w*z\w*)(?: [^|;&$`\n]*)?$/.test(
+    command.trim(),
+  )

@@ -1,11 +1,11 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
-import type { ImportFailure } from '../../../contract/tools.ts'
+import type { ImportedWorkload, ImportFailure } from '../../../contract/tools.ts'
 import { type ProbeConfig, type ProbeKind, probeDefaults, probeKinds } from '../../../engines/health/container.ts'
 import { selectEntry } from '../../../formats/config/choose.ts'
 import type { Optional } from '../../../formats/config/config.ts'
 import { members, readObjects } from '../../../formats/config/kubernetes.ts'
 import {
-  markOtherWorkload,
+  identifyWorkload,
   type RankedWorkloads,
   rankWorkloads,
   WORKLOAD_MENTION,
@@ -16,7 +16,7 @@ import { describeFailures, type Notice } from '../../../formats/syntax/notice.ts
 import { FieldReader } from '../../../formats/syntax/source.ts'
 import { readYaml } from '../../../formats/syntax/yaml.ts'
 import { findContainers, type ProbedContainer, probeFields, selectMainContainer } from './containers.ts'
-import { commandOf, readCommandTimeout, runsScript } from './exec-command.ts'
+import { commandOf, isShallowCommand, readCommandTimeout, runsScript } from './exec-command.ts'
 
 /** A probe's settings. Those that are set but unreadable are undefined. */
 export type ImportedProbe = Optional<ProbeConfig>
@@ -29,9 +29,9 @@ export interface ImportedProbes {
   readonly probes: Readonly<Partial<Record<ProbeKind, ImportedProbe>>>
   /** The fields whose values are only a guess, because a Helm chart or a probe's script decides them. */
   readonly assumed?: readonly ProbeField[]
-  /** The probes that only open a TCP connection. */
-  readonly tcp?: readonly ProbeKind[]
-  readonly isOtherWorkload?: true
+  /** The probes that need no response from the process. */
+  readonly shallow?: readonly ProbeKind[]
+  readonly workload?: ImportedWorkload
   /** The pod's `terminationGracePeriodSeconds`, in milliseconds. */
   readonly grace?: Millis
   /** The workload's replica count, if specified. */
@@ -80,7 +80,7 @@ export function extractProbes(value: unknown, wanted?: string, workloads: Ranked
   return {
     ...result,
     ...(isNamed && chosen.choice),
-    ...markOtherWorkload(found.workload, workloads),
+    ...identifyWorkload(found.workload, workloads),
     notices: [...chosen.notices, ...result.notices, ...unread],
   }
 }
@@ -140,7 +140,7 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
   const notices: Notice[] = []
   const probes: Partial<Record<ProbeKind, ImportedProbe>> = {}
   const handlers = new Set<string>()
-  const tcp: ProbeKind[] = []
+  const shallow: ProbeKind[] = []
   for (const kind of probeKinds) {
     const key = probeFields[kind]
     const fields = container[key]
@@ -152,7 +152,8 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
     const source = new FieldReader(fields, key)
     probes[kind] = readProbe(kind, source, readCommandTimeout(commandOf(fields)))
     const own = HANDLERS.filter((handler) => source.take(handler) !== undefined)
-    if (kind !== 'startup' && own.length === 1 && own[0] === 'tcpSocket') tcp.push(kind)
+    const isShallow = own.length === 1 && (own[0] === 'tcpSocket' || isShallowCommand(commandOf(fields)))
+    if (kind !== 'startup' && isShallow) shallow.push(kind)
     else for (const handler of own) handlers.add(handler)
     for (const handler of HANDLERS) recordUsage(fields, handler, 'handled')
     notices.push(...source.notices)
@@ -178,7 +179,7 @@ function readContainer(found: ProbedContainer): Omit<ImportedProbes, 'names'> {
   return {
     probes,
     ...(assumed.length > 0 && { assumed }),
-    ...(tcp.length > 0 && { tcp }),
+    ...(shallow.length > 0 && { shallow }),
     ...(grace !== undefined && { grace: grace * SECOND }),
     ...(count !== undefined && { replicas: count }),
     notices: [...notices, ...podSpec.notices, ...workload.notices],

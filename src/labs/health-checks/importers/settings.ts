@@ -39,25 +39,25 @@ function putProbe(settings: HealthSettings, kind: ProbeKind, probe: ImportedProb
 function imported({
   assumed = [],
   grace,
-  isOtherWorkload,
+  workload,
   names: choices,
   notices,
   probes,
   replicas,
-  tcp = [],
+  shallow = [],
 }: ImportedProbes): ImportResult<typeof params> {
   const settings = new ImportedSettings(params)
   const { liveness, readiness, startup } = probes
   settings.put('rotationBy', 'readiness')
   settings.put('startupProbe', startup !== undefined)
   settings.put('liveReads', liveness ? 'own' : 'none')
-  const [isLivenessTcp, isReadinessTcp] = [tcp.includes('liveness'), tcp.includes('readiness')]
-  settings.put('readyReads', isReadinessTcp ? 'own' : readiness ? 'critical' : 'none')
-  if (tcp[0]) settings.put('tcpProbes', tcp[1] ? 'both' : isLivenessTcp ? 'liveness' : 'readiness')
+  const [isLivenessShallow, isReadinessShallow] = [shallow.includes('liveness'), shallow.includes('readiness')]
+  settings.put('readyReads', isReadinessShallow ? 'own' : readiness ? 'critical' : 'none')
+  if (shallow[0]) settings.put('shallowProbes', shallow[1] ? 'both' : isLivenessShallow ? 'liveness' : 'readiness')
   if (startup) putProbe(settings, 'startup', startup)
   if (liveness) {
     putProbe(settings, 'liveness', liveness)
-    if (!isLivenessTcp)
+    if (!isLivenessShallow)
       settings.addNotice(
         'Manifests do not specify which checks an endpoint includes. The lab assumes that liveness checks only the ' +
           'process. If it queries a dependency, set Liveness scope and Check execution.',
@@ -65,7 +65,7 @@ function imported({
   }
   if (readiness) {
     putProbe(settings, 'readiness', readiness)
-    if (!isReadinessTcp)
+    if (!isReadinessShallow)
       settings.addNotice('The lab assumes that readiness checks the database. If yours does not, set Readiness scope.')
     if (readiness.successThreshold) settings.put('readyRise', readiness.successThreshold)
   }
@@ -81,12 +81,12 @@ function imported({
     settings.failure ?? {
       set: settings.set,
       assumed: [
-        ...(liveness && !isLivenessTcp ? ['liveReads'] : []),
-        ...(readiness && !isReadinessTcp ? ['readyReads'] : []),
+        ...(liveness && !isLivenessShallow ? ['liveReads'] : []),
+        ...(readiness && !isReadinessShallow ? ['readyReads'] : []),
         ...assumed.map(([kind, field]) => names[kind][field]),
       ],
       ...reportNotices([...notices, ...settings.notices]),
-      ...(isOtherWorkload && { isOtherWorkload }),
+      ...(workload && { workload }),
       ...(choices && { names: choices }),
     }
   )

@@ -125,10 +125,10 @@ export const orchestratorParams = {
   }),
   ...startup,
   ...group('mechanism', {
-    tcpProbes: choice(
+    shallowProbes: choice(
       'none',
-      'TCP probes',
-      'Which probes only open a connection (tcpSocket). This affects only the breaking points.',
+      'Shallow probes',
+      'Which probes only check a port (tcpSocket), a file or a process ID. This affects only the breaking points.',
       {
         none: ['None', 'Every probe waits for a response.'],
         liveness: ['Liveness', 'A stalled process passes liveness.'],

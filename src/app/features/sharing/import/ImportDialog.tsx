@@ -176,7 +176,8 @@ async function readText(lab: AnyLab, source: Importer<Params>, text: string, wan
   if ('failed' in read) return read
   const result = read[0]!
   const [rules, sources] = await Promise.all([loadImportRules(lab), result.findSources()])
-  const chosen = wanted === undefined ? undefined : toChosenEntry(wanted, result)
+  const name = wanted ?? (result.workload?.isMain === false ? result.names?.[0] : undefined)
+  const chosen = name === undefined ? undefined : toChosenEntry(name, result)
   const { rejections = [], runs = [] } =
     source.group === 'mechanism' && rules.breakingPoints ? await importIntoOtherLabs(lab, text, chosen) : {}
   return {

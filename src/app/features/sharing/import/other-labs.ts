@@ -37,6 +37,6 @@ async function buildRun(imported: LabImport): Promise<readonly OtherRun[]> {
 export async function importIntoOtherLabs(current: AnyLab, text: string, chosen?: ChosenEntry): Promise<OtherLabs> {
   const labs = await fetchLabsForText(text)
   const others = labs.filter(({ id }) => id !== current.id && labsWithBreakingPoints.includes(id))
-  const { imports, rejections } = await importIntoLabs(others, text, chosen)
+  const { imports, rejections } = await importIntoLabs(others, text, chosen, true)
   return { runs: (await Promise.all(imports.map(buildRun))).flat(), rejections }
 }
