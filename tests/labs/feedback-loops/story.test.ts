@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { askBeats, openLink, playForBeats } from '../../explain/ask-beats.ts'
+import { askBeats, askLastBeat, openLink, playForBeats } from '../../explain/ask-beats.ts'
 import { readToldText } from '../told-text.ts'
 
 test.each([
@@ -21,4 +21,10 @@ test('a queue is not said to drain after errors that built none', async () => {
 test('a concurrency limit holds back because of the requests in flight', async () => {
   const told = await readToldText('#/feedback-loops/play?late=limit&acts=3000:arrivalRate=500&at=6000')
   expect(told).toContain('Too many requests await a response')
+})
+
+test('a comparison with retries says that the user’s run has none', async () => {
+  const { lab, scenario, time } = await openLink('#/feedback-loops/play?tries=0&acts=3000:errors=0.5&at=12000')
+  const story = askBeats(await playForBeats(lab, scenario, time))
+  expect((await askLastBeat(lab, scenario, time, story)).text).toMatch(/with retries, .* Your run lacks retries\./)
 })

@@ -29,3 +29,9 @@ test('hysteresis alone is not credited with an outlier that debouncing ignored',
   expect(story.beats.at(-1)?.text).toContain('against 2 with an unfiltered threshold')
   expect((await askLastBeat(lab, scenario, time, story)).text).toContain('the switch’s other filters')
 })
+
+test('a comparison says how far it counts if the story has more changes for the other run', async () => {
+  const link = '#/hysteresis/play?inARow=8&acts=2374800:wild&at=2887920'
+  const { lab, scenario, time } = await openLink(link)
+  expect((await askLastBeat(lab, scenario, time, await tellLink(link))).text).toContain('This counts up to')
+})
