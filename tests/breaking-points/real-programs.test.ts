@@ -315,7 +315,7 @@ describe('a result’s text', () => {
     ['split-brain', 'stall', 'etcd --heartbeat-interval=250 --election-timeout=5000', 'the assumed latency of 50 ms'],
     ['distributed-lock', 'outage', '--leader-elect-lease-duration=15s', 'the assumed latency of 40 ms'],
     ['backpressure', 'burst', 'new WriteBufferWaterMark(8192, 32768)', 'the assumed service time'],
-    ['health-checks', 'outage', 'readinessProbe: { periodSeconds: 10 }', 'DB check: interval of 2 s'],
+    ['health-checks', 'outage', 'readinessProbe: { periodSeconds: 10 }', 'DB check interval of 2 s'],
     ['gossip', 'slowNode', 'memberlist.DefaultLANConfig()', 'exponentially distributed delays'],
     ['gossip', 'loss', 'memberlist.DefaultLANConfig()', 'lost independently'],
   ])('in %s %s of %j says “%s”', async (id, key, file, phrase) => {
