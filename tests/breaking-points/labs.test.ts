@@ -172,7 +172,7 @@ test.each([
   [
     'health-checks',
     'outage',
-    { outliers: true, outlierShare: 0.75, outlierErrors: 10, readyReads: 'own' },
+    { outliers: true, outlierShare: 0.75, outlierErrors: 10, readyReads: 'own', capacity: 12 },
     { outlierShare: 1 },
   ],
   ['health-checks', 'outage', { liveReads: 'own', readyReads: 'none' }, { liveReads: 'critical' }],
@@ -308,7 +308,8 @@ test('a breaker that ignores timeouts is not said to withstand slow calls', asyn
 })
 
 test.each([
-  [{ guard: 'nginx', retryOn: 'noAnswer' }, 'counts only a 500 that it retries'],
+  [{ guard: 'nginx', retryOn: 'noAnswer' }, 'does not list http_500'],
+  [{ guard: 'nginx', retryOn: 'any', tries: 1 }, 'up to 1.31.11 counts only a 500 that it retries'],
   [{ guard: 'outlier', mostEjected: 0.1, backends: 4 }, 'stays in rotation'],
 ])('a backend that returns 500 is never ejected with %j', async (settings, failure) => {
   const result = searchValues(await loadPlay('api-gateway', settings), 'failingBackend')

@@ -101,3 +101,19 @@ test.each([
 ])('in %s, %j has the stricter limit %j', async (id, text, set) => {
   expect((await loadImported(id, text)).scenario.params).toMatchObject(set)
 })
+
+test.each([
+  // At 5 requests a second, each of three pods returns its fifth error after about 3 s.
+  [5, 100, 1000],
+  [500, 100, undefined],
+  [500, 50, 600_000],
+])('with %d requests a second to a service that may eject %d%%, an outage of %s ms holds', async (rate, max, held) => {
+  const text = `outlierDetection: { consecutive5xxErrors: 5, maxEjectionPercent: ${max} }`
+  const result = searchValues(await loadImported('health-checks', text, { arrivalRate: rate, replicas: 3 }), 'outage')
+  expect([result.status, result.holds?.value]).toEqual(['searched', held])
+})
+
+test('the rate at which one host is ejected is not passed off as its service’s load', async () => {
+  const loaded = await loadImported('circuit-breaker', 'outlierDetection: { maxEjectionPercent: 100 }')
+  expect(searchValues(loaded, 'openingTime').caveats?.join(' ')).toContain('divide a service’s load by its hosts')
+})

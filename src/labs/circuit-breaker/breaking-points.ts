@@ -190,6 +190,12 @@ function describeHosts(values: BreakerParams): string | false {
   return isOutlierDetection(values) && `It is for the calls from one proxy to one host${fewest}.`
 }
 
+/** Returns the same caveat for a result that less traffic makes worse, as a service's other hosts and proxies do. */
+function describeHostRate(values: BreakerParams): string | false {
+  const hosts = describeHosts(values)
+  return hosts && `${hosts} For that rate, divide a service’s load by its hosts and by its calling proxies.`
+}
+
 /** An import assumes a cluster of up to this many hosts, if the maximum ejection percentage needs them. */
 const MAX_ASSUMED_HOSTS = 4
 
@@ -271,7 +277,7 @@ const openingTimePoint: BreakingPoint<BreakerParams> = {
     held !== undefined && 'The calls in flight fail too.',
     describeRetries(values),
     describeSpacing(values, held),
-    describeHosts(values),
+    describeHostRate(values),
   ],
   range(values) {
     const { arrivalRate, time } = fillWindow(values)
@@ -384,7 +390,7 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
         held !== undefined && 'The traffic is that of one breaker, not of all your replicas.',
         describeRetries(values),
         describeSpacing(values, held),
-        describeHosts(values),
+        describeHostRate(values),
       ],
       // A rate that fills the window with exactly the minimum of calls leaves no room for jitter.
       isTie: (values, rate) =>
