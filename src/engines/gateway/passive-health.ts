@@ -164,8 +164,8 @@ export function beginAttempt(health: PassiveHealth, config: PassiveHealthConfig,
 
 /**
  * Records an attempt's result; `failure` is undefined on success. `retryable` is whether the request may go on to
- * another backend. NGINX counts a 5xx response only in that case (`ngx_http_upstream_test_next`), and counts no
- * failures in a single-server upstream.
+ * another backend. Up to 1.31.11, NGINX counts a 5xx response only in that case (`ngx_http_upstream_test_next`). It
+ * counts no failures in a single-server upstream.
  */
 export function endAttempt(
   health: PassiveHealth,

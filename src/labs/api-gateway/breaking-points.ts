@@ -9,7 +9,7 @@ import {
   roundDown,
   workersFor,
 } from '../../contract/breaking-point.ts'
-import { noRetryReason } from '../../engines/gateway/retry.ts'
+import { isRetryable } from '../../engines/gateway/retry.ts'
 import { WORKERS } from './import-world.ts'
 import { backendValues, countPrimaries, type GatewayParams, params, usesBackendWeights } from './params/index.ts'
 
@@ -67,9 +67,16 @@ function requestGapOf(values: GatewayParams): Millis {
 const timeToEject = (values: GatewayParams): Millis =>
   ((values.guard === 'nginx' ? values.maxFails : values.errorsInRow) + 1) * requestGapOf(values)
 
-/** NGINX counts a 500 toward `max_fails` only if it retries the request. */
-const countsServerErrors = (values: GatewayParams): boolean =>
-  values.guard !== 'nginx' || noRetryReason(values, 'error', 1, false, Infinity) === undefined
+/**
+ * NGINX counts a 500 toward `max_fails` only if `proxy_next_upstream` lists it. Up to 1.31.11, which the model follows,
+ * it must also retry the request (`ngx_http_upstream_test_next`).
+ */
+function describeMissedEjection(values: GatewayParams): string {
+  const stays = 'the failing backend stays in rotation'
+  if (values.guard !== 'nginx') return stays
+  if (!isRetryable(values, 'error')) return `${stays}, as proxy_next_upstream does not list http_500`
+  return values.tries > 1 ? stays : `${stays}, as NGINX up to 1.31.11 counts only a 500 that it retries`
+}
 
 /** Returns the settings with the arrival rate that each primary backend gets. */
 const perBackend = (values: GatewayParams): GatewayParams => ({
@@ -185,9 +192,7 @@ export const breakingPoints: LabBreakingPoints<GatewayParams> = {
           shownFrom: Math.ceil(at + timeToEject(values)),
           success: ejection,
           control: { failure: [ejection], failureText: 'a backend leaves the rotation' },
-          failureText: countsServerErrors(values)
-            ? 'the failing backend stays in rotation'
-            : 'the backend stays in rotation, as NGINX counts only a 500 that it retries',
+          failureText: describeMissedEjection(values),
         }
       },
     },

@@ -154,7 +154,7 @@ function nginx(values: GatewayParams, name = 'backends'): string {
       'NGINX, in the http block. Its limits always come before authentication, and it sends no Retry-After.',
       textIf(
         failures,
-        'A 5xx counts toward max_fails only if NGINX retries it: never on the last attempt or for a POST.',
+        'Up to 1.31.11, a 5xx counts toward max_fails only if NGINX retries it: never on the last attempt or for a POST.',
       ),
       textIf(method.startsWith('random two'), 'NGINX always samples exactly two different servers.'),
       textIf(

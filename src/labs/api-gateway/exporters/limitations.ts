@@ -57,7 +57,7 @@ export function nginxLimitations(values: GatewayParams): readonly string[] {
   return applicable(
     countsEvery5xx &&
       (tries === 1 || !isRetryable(values, 'error')) &&
-      'NGINX counts a 5xx toward max_fails only when it retries it, so this file never ejects a backend that ' +
+      'NGINX up to 1.31.11 counts a 5xx toward max_fails only when it retries it, so this file never ejects a backend that ' +
         'returns 500. Allow at least 2 attempts and retry on any 5xx.',
     countsEvery5xx && backends === 1 && 'NGINX ignores max_fails when an upstream has only one server.',
     allLimits(values).some((limit) => !isWholePer(values[`${limit}Rate`], 60)) &&

@@ -294,7 +294,7 @@ const nginx = {
     1,
     '',
     'max_fails',
-    'Failures that mark a server unavailable. A 5xx counts only if NGINX retries it.',
+    'Failures that mark a server unavailable. Up to NGINX 1.31.11, only a retried 5xx counts.',
     upTo(100, 1),
   ),
   failTimeout: durationParam(10_000, 'fail_timeout', 'How long a failed server stays unavailable.', seconds(600)),
