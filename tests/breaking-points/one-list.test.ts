@@ -182,3 +182,16 @@ test.each([
   }
   expect(summarize(longer)).toEqual(summarize({}))
 })
+
+test.each([
+  '$ etcd --election-timeout 5000\n',
+  '$ etcd --name a \\\n  --election-timeout 5000\n',
+  '$ etcd --election-timeout 5000\n2015/07/14 etcdserver started\n',
+])('the command after the prompt in %j is read', async (text) => {
+  expect((await loadImported('split-brain', text)).scenario.params).toMatchObject({ electionTimeout: 5000 })
+})
+
+test('a cluster of two is told that nothing replaces a stalled leader', async () => {
+  const { breakingPoints } = await checkConfig('etcd --initial-cluster a=http://a:2380,b=http://b:2380')
+  expect(breakingPoints).toMatchObject([{ status: 'inapplicable', text: expect.stringContaining('No write succeeds') }])
+})

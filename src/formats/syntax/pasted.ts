@@ -1,11 +1,18 @@
-/**
- * Removes a byte order mark, code fence and shell prompt line, and normalises full-width digits and non-breaking
- * spaces.
- */
+/** Matches a command that continues on the next line, or whose own flags configure etcd, Consul or leader election. */
+const CONFIGURING_COMMAND =
+  /\\\s*$|[\s=]--?(?:election-timeout|heartbeat-interval|initial-cluster|bootstrap-expect|leader-elect)/
+
+/** Removes a first line with a shell prompt, such as `$ cat app.yaml`, or only the prompt if the command is the content. */
+function withoutPrompt(text: string): string {
+  const [line, command = ''] = /^\s*\$ (.*)\r?\n?/.exec(text) ?? []
+  if (line === undefined) return text
+  const output = text.slice(line.length)
+  return output.trim() === '' || CONFIGURING_COMMAND.test(command) ? text.replace('$ ', '') : output
+}
+
+/** Removes a byte order mark, code fence and shell prompt, and normalises full-width digits and non-breaking spaces. */
 export function cleanPastedText(text: string): string {
-  const whole = text
-    .replace(/^\uFEFF/, '')
-    .replace(/^\s*\$ .*\r?\n/, '')
+  const whole = withoutPrompt(text.replace(/^\uFEFF/, ''))
     .replace(/[\uFF10-\uFF19]/g, (digit) => String(digit.charCodeAt(0) - 0xff10))
     .replace(/[\u00A0\u2007\u202F]/g, ' ')
   const opening = /^\s*```\w*\r?\n/.exec(whole)

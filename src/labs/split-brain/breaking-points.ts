@@ -17,6 +17,12 @@ function shortestHarmfulStall({ electionTimeout, heartbeat, profile }: ClusterPa
   return Math.max(limit / 2, limit - (profile === 'sentinel' ? 1 : 2) * heartbeat)
 }
 
+/** Without pre-vote, a follower's failed candidacy still deposes the leader, who then needs a new election. */
+function whyNoElection({ nodes, preVote, profile, votesNeeded }: ClusterParams): string | undefined {
+  if (profile === 'sentinel' || votesNeeded < nodes || (nodes > 1 && !preVote)) return undefined
+  return 'An election needs every member’s vote, so none can replace a stalled leader. No write succeeds until it is back.'
+}
+
 export const breakingPoints: LabBreakingPoints<ClusterParams> = {
   calm: { loss: 0 },
   assume: ({ electionTimeout }) => ({ latency: Math.min(50, roundDown(electionTimeout / 20)) }),
@@ -31,6 +37,7 @@ export const breakingPoints: LabBreakingPoints<ClusterParams> = {
       typical: 2000,
       settings: ['electionTimeout', 'heartbeat'],
       circumstances: ['latency'],
+      whyNot: whyNoElection,
       range: (values) => [values.electionTimeout / 20, 10 * longestTimeoutOf(values)],
       // Consul's followers check periodically, so the simulated ones can take twice as long to notice.
       isTie: (values, duration) =>
