@@ -45,7 +45,8 @@ test('an NGINX upstream lists the results about an assumed chain of services las
 })
 
 test.each([
-  ['hello: world', [], 'No lab with breaking points reads'],
+  ['hello: world', [], 'add --lab with one of these: circuit-breaker, '],
+  ['Policy.Handle<Exception>().WaitAndRetryAsync(3, Backoff);', [], 'Polly’s retries and timeouts are not read'],
   ['hystrix.command.default.circuitBreaker.requestVolumeThreshold=10', [], 'requestVolumeThreshold as “Minimum calls”'],
   [DEPLOYMENT, ['--set', 'fanout=2'], 'No lab that reads these files has a parameter'],
 ])('input %# is a usage error', async (text, options, message) => {

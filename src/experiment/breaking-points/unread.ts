@@ -69,7 +69,7 @@ export function* blockIfUnread(
   return {
     ...rest,
     status: 'blocked',
-    reason: `There is no result yet: ${describeUnread(lab, blockedBy)}, and could decide it.`,
+    reason: `There is no result yet: ${describeUnread(lab, blockedBy)}. That could decide the result.`,
     blockedBy,
     holds: null,
     breaks: null,

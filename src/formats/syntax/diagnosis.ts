@@ -46,6 +46,11 @@ const unsupported: readonly (readonly [pattern: RegExp, message: string])[] = [
     'Polly v7 policies are read only by the lab “Circuit breaker”, and need numbers as their arguments.',
   ],
   [
+    /\.(?:WaitAndRetry(?:Forever)?(?:Async)?|Retry(?:Forever)?Async)\(|\bPolicy\.Timeout|\b(?:Http)?RetryStrategyOptions\b/,
+    'Polly’s retries and timeouts are not read, only its circuit breakers. Enter them as settings of the lab ' +
+      '“Cascading timeouts”.',
+  ],
+  [
     HYSTRIX,
     'Hystrix settings are not supported. Import the equivalent resilience4j settings as Spring Boot YAML or properties.',
   ],
