@@ -166,12 +166,19 @@ test('an error limit in a template that the file lacks withholds the result that
   expect(point).toMatchObject({ status: 'blocked', blockedBy: ['limit'] })
 })
 
+test('timers with only one plausible unit are the file’s, and the result shows that unit', async () => {
+  const text = 'Options{\nLeaseDuration: 60,\nRenewDeadline: 30,\nRetryPeriod: 20,\n}'
+  const { assumed, point } = await search('distributed-lock', text, 'outage')
+  expect(assumed).not.toHaveProperty('leaseDuration')
+  expect(point.text).toContain('the renew deadline is 30 s')
+})
+
 test.each(['pause', 'outage'])(
   'a timer whose unit is a guess is named as assumed in the result for %s',
   async (key) => {
-    const text = 'Options{\nLeaseDuration: 60,\nRenewDeadline: 30,\nRetryPeriod: 5 * time.Second,\n}'
+    const text = 'Options{\nLeaseDuration: 600,\nRenewDeadline: 300,\nRetryPeriod: 50 * time.Second,\n}'
     const { assumed, point } = await search('distributed-lock', text, key)
-    expect(assumed).toMatchObject({ leaseDuration: 60_000, renewDeadline: 30_000 })
+    expect(assumed).toMatchObject({ leaseDuration: 600_000, renewDeadline: 300_000 })
     expect(assumed).not.toHaveProperty('retryPeriod')
     expect(point.text).toMatch(/the assumed (lease duration|renew deadline)/)
   },

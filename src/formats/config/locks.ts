@@ -87,11 +87,13 @@ const GO_FIELDS = /^(LeaseDuration|RenewDeadline|RetryPeriod|\w*ReleaseOnCancel|
 
 /** A timer without a unit is in seconds below this number, and in milliseconds up to a thousand times as much. */
 const MAX_PLAIN_SECONDS = 1000
+/** Between these, either unit is plausible. No lease is as short as 300 ms, or as long as 5,000 s. */
+const AMBIGUOUS_TIMERS = { from: 300, to: 5000 }
 
 /**
  * Reads the timers in source code. In client-go's `LeaderElectionConfig`, a plain number is in nanoseconds. In a
- * project's own struct the unit is not shown, so it is guessed from the largest number, and the timers count as
- * assumed.
+ * project's own struct the unit is not shown, so it is inferred from the largest number. If that leaves a doubt, the
+ * timers count as assumed.
  */
 function goElection(program: SourceCode): ImportedLock | ReadFailure {
   const source = program.assigned('client-go', GO_FIELDS)
@@ -104,7 +106,8 @@ function goElection(program: SourceCode): ImportedLock | ReadFailure {
   const isSeconds = largest < MAX_PLAIN_SECONDS
   source.notices.push(`Timers without a unit are assumed to be in ${isSeconds ? 'seconds' : 'milliseconds'}.`)
   const lock = election(source, { name: ELECTION }, (key) => source.time(key, isSeconds ? 1000 : 1))
-  return 'failed' in lock ? lock : { ...lock, assumed }
+  const isGuess = largest > AMBIGUOUS_TIMERS.from && largest < AMBIGUOUS_TIMERS.to
+  return 'failed' in lock || !isGuess ? lock : { ...lock, assumed }
 }
 
 /** Captures a timer's name in a project's own flag or variable, such as `--leader-renew-deadline` or `RETRY_PERIOD`. */

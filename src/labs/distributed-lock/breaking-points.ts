@@ -57,6 +57,12 @@ function safeOutage(values: LockParams): Millis {
 const safeElectionPause = (values: LockParams): Millis =>
   Math.max(requestTimeout(values), values.renewDeadline - values.retryPeriod) - 1
 
+/** Names a leader's timers with their units, which a file can omit. They all limit the value that is said to hold. */
+const describeTimers = (values: LockParams): string | false =>
+  isElection(values) &&
+  `The lease lasts ${formatDuration(values.leaseDuration)}, the renew deadline is ` +
+    `${formatDuration(values.renewDeadline)} and the retry period ${formatDuration(values.retryPeriod)}.`
+
 /** Returns what a holder needs in order to outlast an outage, and no setting shows. */
 const describeOutage = (values: LockParams): string =>
   isElection(values)
@@ -126,6 +132,7 @@ export const breakingPoints: LabBreakingPoints<LockParams> = {
       settings,
       circumstances: ['workTime', 'latency'],
       caveats: (values) => [
+        describeTimers(values),
         renewalOf(values) === 0 &&
           `The pause shares the TTL with the work, which takes ${formatDuration(values.workTime)} here.`,
       ],
@@ -161,7 +168,10 @@ export const breakingPoints: LabBreakingPoints<LockParams> = {
       whyNot: (values) => (renewalOf(values) > 0 ? undefined : 'Without heartbeats, a holder has nothing to renew.'),
       isTie: meetsLastRenewal,
       maxHeld: safeOutage,
-      caveats: (values, held) => [held !== undefined && values.service !== 'lease' && describeOutage(values)],
+      caveats: (values, held) => [
+        describeTimers(values),
+        held !== undefined && values.service !== 'lease' && describeOutage(values),
+      ],
       range: (values) => [leaseOf(values) / 50, leaseOf(values) * 10],
       testRun(values, length, phase) {
         const { acts, at, set } = beginWork(values, phase)
