@@ -51,6 +51,26 @@ test.each([
   expect(imported?.reads[0]?.unread).toEqual([])
 })
 
+test.each([
+  [
+    'keda: { autoscaling: { minReplicaCount: 3, maxReplicaCount: 7, targetCPU: 50 } }',
+    { minInstances: 3, maxInstances: 7 },
+  ],
+  ['web: { minReplicas: 3, hpa: { maxReplicas: 7 } }', { minInstances: 3 }],
+  ['kubectl autoscale deployment web --max=5 --cpu=50% --memory=70%', { hpaCpu: 0.5, hpaMemory: 0.7 }],
+  ['web  Deployment/web  cpu: 5%/50%, memory: 60%/70%  1  10  1  18s', { hpaCpu: 0.5, hpaMemory: 0.7 }],
+  [
+    'resource memory on pods (as a percentage of request): 49% (1m) / 60%\nMax replicas: 9',
+    { hpaOnCpu: false, hpaMemory: 0.6 },
+  ],
+  [
+    'resource cpu on pods (of request): 4% (1m) / 60%\n"http_requests" on pods: 1 / 20\nMax replicas: 9',
+    { hpaRequests: 20 },
+  ],
+])('%j keeps its limits and targets', async (text, settings) => {
+  expect((await importInto('autoscaling', text))?.settings).toMatchObject(settings)
+})
+
 test('an unknown target in Helm values is unread', async () => {
   const imported = await importInto('autoscaling', `${SCALING}, targetCPU: 50, memoryThreshold: 1Gi }`)
   expect(imported?.sources).toMatchObject({ hpaOnMemory: 'unread' })

@@ -7,6 +7,10 @@ interface Autoscaler {
   readonly max: string | undefined
   /** The CPU target as a percentage. Undefined for the default. */
   readonly cpu: string | undefined
+  /** The memory target as a percentage. */
+  readonly memory: string | undefined
+  /** Custom and external metrics, as in a manifest. */
+  readonly others?: readonly Fields[]
   readonly behavior?: Fields | undefined
   /** A sentence for the user about a value that the text did not state and that had to be assumed. */
   readonly assumption?: string | undefined
@@ -21,7 +25,8 @@ function readCommand(text: string): Autoscaler | undefined {
   const [, min] = /--min[= ](\S+)/.exec(command) ?? []
   const [, max] = /--max[= ](\S+)/.exec(command) ?? []
   const [, cpu] = /--cpu(?:-percent[= ]|[= ](?=\d+%))([^\s%]+)/.exec(command) ?? []
-  return max && (cpu || !/--(?:cpu|memory)\b/.test(command)) ? { min, max, cpu } : undefined
+  const [, memory] = /--memory[= ](\d+)%/.exec(command) ?? []
+  return max && (cpu || memory || !/--(?:cpu|memory)\b/.test(command)) ? { min, max, cpu, memory } : undefined
 }
 
 const POLICY = /Type: (\w+) +Value: (\d+) +Period: (\d+) seconds/g
@@ -44,15 +49,30 @@ function readRules(description: string, direction: 'Up' | 'Down'): Fields | unde
   }
 }
 
+/** Matches a custom or external metric: `"http_requests" on pods: 12 / 100`. */
+const NAMED_METRIC = /^ *"([^"\n]{1,200})"(.{0,200}):.{0,100}\/ (\S+) *$/gm
+
+const readNamedMetrics = (description: string): readonly Fields[] =>
+  [...description.matchAll(NAMED_METRIC)].map(([, name, kind = '', value]) => {
+    const target = /on pods|average/.test(kind)
+      ? { type: 'AverageValue', averageValue: value }
+      : { type: 'Value', value }
+    return { type: 'External', external: { metric: { name }, target } }
+  })
+
 /** Reads `kubectl describe hpa`: `resource cpu on pods (as a percentage of request): 0% (1m) / 80%`. */
 function readDescription(text: string): Autoscaler | undefined {
   const description = text.split(/^ *Name: /m).find((each) => each.includes('Max replicas:')) ?? ''
   const [, min] = /^ *Min replicas:\s+(\d+)/m.exec(description) ?? []
   const [, max] = /^ *Max replicas:\s+(\d+)/m.exec(description) ?? []
   const [, cpu] = /resource cpu on pods .{0,200}\/ (\d+)%/.exec(description) ?? []
+  const [, memory] = /resource memory on pods .{0,200}\/ (\d+)%/.exec(description) ?? []
+  const others = readNamedMetrics(description)
   const scaleUp = readRules(description, 'Up')
   const scaleDown = readRules(description, 'Down')
-  return max && cpu ? { min, max, cpu, behavior: (scaleUp ?? scaleDown) && { scaleUp, scaleDown } } : undefined
+  return max && (cpu || memory)
+    ? { min, max, cpu, memory, others, behavior: (scaleUp ?? scaleDown) && { scaleUp, scaleDown } }
+    : undefined
 }
 
 /** Matches a row that was copied without the header, by its reference and the CPU target that follows it. */
@@ -66,27 +86,33 @@ function readTable(text: string): Autoscaler | undefined {
   const unlabeled = targets.filter(([, label]) => label === undefined)
   // Older versions of kubectl print no labels, and the API server moves the CPU metric to the end of the list.
   const [, label, cpu] = targets.find(([, name]) => name === 'cpu') ?? unlabeled.at(-1) ?? []
+  const [, , memory] = targets.find(([, name]) => name === 'memory') ?? unlabeled.at(-2) ?? []
   const assumption =
     label === undefined && unlabeled.length > 1
-      ? `The targets have no labels, so the last one (${cpu}%) was taken for CPU. To be sure, import the manifest.`
+      ? `The targets have no labels, so the last one (${cpu}%) was taken for CPU, and the one before for memory. To be sure, import the manifest.`
       : undefined
-  return max && cpu ? { min, max, cpu, assumption } : undefined
+  return max && (cpu || memory) ? { min, max, cpu, memory, assumption } : undefined
 }
 
 const findAutoscaler = (text: string): Autoscaler | undefined =>
   readCommand(text) ?? readDescription(text) ?? readTable(text)
 
-/** Returns the keys of the first HPA's `spec`. A text without a CPU target is returned unchanged. */
+/** Returns the keys of the first HPA's `spec`. A text without a utilization target is returned unchanged. */
 export function readAutoscalerCommand(text: string): string {
   const found = findAutoscaler(text)
   if (!found) return text
-  const { behavior, cpu, max, min } = found
-  const target = `{ type: Utilization, averageUtilization: ${cpu} }`
-  const metric = `{ type: Resource, resource: { name: cpu, target: ${target} } }`
+  const { behavior, cpu, max, memory, min, others = [] } = found
+  const metrics = Object.entries({ cpu, memory })
+    .filter(([, percent]) => percent !== undefined)
+    .map(
+      ([name, percent]) =>
+        `{ type: Resource, resource: { name: ${name}, target: { type: Utilization, averageUtilization: ${percent} } } }`,
+    )
+    .concat(others.map((metric) => JSON.stringify(metric)))
   const lines = [
     min && `minReplicas: ${min}`,
     `maxReplicas: ${max}`,
-    cpu && `metrics: [${metric}]`,
+    metrics.length > 0 && `metrics: [${metrics.join(', ')}]`,
     behavior && `behavior: ${JSON.stringify(behavior)}`,
   ]
   return lines.filter(Boolean).join('\n')
@@ -95,8 +121,6 @@ export function readAutoscalerCommand(text: string): string {
 /** Returns the notice for a text that `readAutoscalerCommand` has rewritten. */
 export function describeAutoscalerCommand(text: string): string {
   const { assumption, behavior } = findAutoscaler(text) ?? {}
-  const parts = behavior
-    ? 'the replica limits, the CPU target and the behavior'
-    : 'the replica limits and the CPU target'
+  const parts = behavior ? 'the replica limits, the targets and the behavior' : 'the replica limits and the targets'
   return [`Only ${parts} of the first autoscaler were read.`, assumption].filter(Boolean).join(' ')
 }

@@ -42,6 +42,8 @@ const TARGET_KEYS = {
 
 /** The setting that an unknown key could decide, by the words in its name. */
 const UNKNOWN_KEYS = [
+  [/^min(?!Ready|Available)/i, 'minInstances'],
+  [/^max(?!Surge|Unavailable)/i, 'maxInstances'],
   [/mem/i, 'hpaOnMemory'],
   [/cpu|utilization/i, 'hpaCpu'],
   [/metric|trigger|target(?!Ref|Kind)|template/i, 'hpaOnRequests'],
@@ -74,8 +76,10 @@ export function renderHelmValues({ parent, path, values }: AutoscalingValues): {
     const averageUtilization = takeTarget(source, scalars, name, filled[name])
     return averageUtilization ? [{ type: 'Resource', resource: { name, target: { averageUtilization } } }] : []
   }
-  const minReplicas = source.take('minReplicas')
-  const maxReplicas = source.take('maxReplicas')
+  const limit = (key: string): unknown =>
+    source.take(`${key}Replicas`) ?? source.take(`${key}ReplicaCount`) ?? parent[`${key}Replicas`]
+  const minReplicas = limit('min')
+  const maxReplicas = limit('max')
   const spec = {
     minReplicas,
     maxReplicas: maxReplicas ?? Math.max(ASSUMED_MAX_REPLICAS, 2 * Number(scalarText(minReplicas)) || 0),
