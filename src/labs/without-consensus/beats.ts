@@ -55,7 +55,7 @@ function tell(run: Run, title: string, hasErrors = false): Wording {
   const { accepted } = run.world
   const hasStock = run.params.shared === 'tickets' && accepted[selectedStrategy(run.params)] < run.params.stock
   const isUntested = wrong === 0 && hasStock && !needsQuorum(run) && !hasQuotas(run)
-  const risk = isUntested ? ' That can happen only once the stock runs out.' : ''
+  const risk = isUntested ? ' Overselling begins only once the stock runs out.' : ''
   const note = run.world.sale > run.before.sale ? ' A new sale began meanwhile, with a full stock.' : risk
   return { title, text: `${title} ${capitalize(run.period)}, **${harm}**${downside}.${note}`, object: 'outcome' }
 }

@@ -52,7 +52,6 @@ export const without = defineWithout<typeof params, ShopWorld>({
     },
     forgotten: {
       label: 'Sales that a merge would lose',
-      isLevel: true,
       text: 'combining the shops’ counts would lose {n} {sale|sales}',
       read: total('forgotten'),
     },

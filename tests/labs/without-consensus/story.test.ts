@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { tellLink } from '../../explain/ask-beats.ts'
+import { askLastBeat, openLink, tellLink } from '../../explain/ask-beats.ts'
 import { readToldText } from '../told-text.ts'
 
 test.each([
@@ -20,4 +20,12 @@ test('an outcome says that a new sale has refilled the stock', async () => {
   const read = (at: number) => readToldText(`#/without-consensus/play?acts=10400:cut&at=${at}`)
   expect(await read(14_000)).not.toContain('A new sale began')
   expect(await read(16_000)).toContain('A new sale began meanwhile, with a full stock.')
+})
+
+test('the last beat leaves out the sales that were lost before the incident', async () => {
+  const link = '#/without-consensus/play?acts=60500:cut&at=65000'
+  const { lab, scenario, time } = await openLink(link)
+  const last = await askLastBeat(lab, scenario, time, await tellLink(link))
+  // At two requests per second, fewer than ten tickets are sold during the partition.
+  expect(last?.text.replaceAll('**', '')).toMatch(/would lose 0 sales instead of \d\./)
 })
