@@ -58,3 +58,13 @@ test('Why gives the reason for failed reads, although a lesser harm is still ris
   )
   expect(why).toContain('During the incident: Many readers needed a refresh because every client read the key at once.')
 })
+
+test('a query that begins as the value expires is not called a late refresh', async () => {
+  const { lab, scenario, time } = await openLink(
+    '#/thundering-herd/play?v=2&s=3&readEvery=300000&patience=180000&ttl=90000&refreshAfter=72000&recomputeTime=6000' +
+      '&acts=199440:stampede;229500:ttl=24000&at=597900&end',
+  )
+  expect(askWhy(await playForBeats(lab, scenario, time)).reasoning).toContain(
+    'The value expired 24 s after it was stored, with no refresh running.',
+  )
+})

@@ -128,9 +128,13 @@ export const explanations = [
   defineEvent([refresh.repeats], { reasoning: ({ values }, context) => explainDuplicates(values.copies, context) }),
   defineEvent([entry.expires, entry.ages, entry.graceEnds], {
     reasoning({ part }, context) {
-      const { cache, watched } = context.world
+      const { cache, queries, running, watched } = context.world
       const age = formatDuration(Math.round(context.now - cache.storedAt[watched]!))
-      const refreshing = cache.running[watched]! > 0 ? 'before its refresh had finished' : 'with no refresh running'
+      // A read at the instant of the expiry starts a query too, which is no late refresh.
+      const isLate =
+        cache.running[watched]! > 0 &&
+        rowsOf(running, 0).some((row) => queries.entry[row] === watched && queries.since[row]! < context.now)
+      const refreshing = isLate ? 'before its refresh had finished' : 'with no refresh running'
       return {
         rule: `The value ${part === entry.ages ? 'went stale' : 'expired'} ${age} after it was stored, ${refreshing}.`,
         present: describeRefill(context),
