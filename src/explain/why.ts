@@ -80,6 +80,8 @@ function findLastRise({ log }: RecordedRun, until: Millis): Millis {
 /** Adds `, but the harm had stopped by 00:12.0` to the sentence on a fix that came too late to prevent any harm. */
 function markLateFix(recorded: RecordedRun, causes: Causes, harm: HarmCourse | undefined, helpful: string): string {
   if (causes.kind !== 'fix' || causes.differences.length > 0 || !harm?.stopped) return helpful
+  // A peak or a percentile stops rising while the harm continues at the same level.
+  if (harm.figure && !isCumulative(harm.figure[1])) return helpful
   const fixedAt = recorded.history.acts[causes.uses[0]!]!.at
   const time = Math.max(harm.stopped.time, findLastRise(recorded, fixedAt))
   // Harm can come in waves, so the fix counts as late only after a longer pause than any between two waves.

@@ -120,6 +120,11 @@ test.each([
     /lowered “Pause rate” to 0\/s\.$/,
   ],
   [
+    'does not say that the harm had stopped because its peak no longer rose',
+    '#/thundering-herd/play?v=2&s=3&acts=3849:ttl=30000;5856:clients=2500;11110:clients=40&at=18632',
+    /lowered “Clients” to 40\.$/,
+  ],
+  [
     'does not blame the only old fault that replays can end',
     '#/api-gateway/play?v=2&s=2&arrivalRate=0.8&peakPeriod=100000&userRate=1&tryTimeout=10000&timeout=30000&ve' +
       'rifyCost=2&skew=600000&keysEvery=3000000&tokenLife=600000&openWait=30000&openWaitLongest=60000&baseEjecti' +
