@@ -36,7 +36,7 @@ export const without = defineWithout<typeof params, SwitchingWorld>({
     },
     delay: {
       label: 'Detection delay',
-      text: 'it followed a real change after {n}',
+      text: 'the switch followed a real change after {n}',
       briefText: 'its response took {n}',
       read: probes.delay.read,
       unit: 'ms',
