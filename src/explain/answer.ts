@@ -8,7 +8,7 @@ import { designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
-import { isHarm } from '../contract/without.ts'
+import { type Figure, isHarm } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
 import { planSettingsComparison } from '../scenario/compare-settings/plan.ts'
 import {
@@ -27,6 +27,7 @@ import { getPlayParams, type OtherRun, type Scenario } from '../scenario/scenari
 import { findStrategyChange, findStrategyEpisode } from '../scenario/strategy.ts'
 import { appendFitting, fitsBeat } from './beats/action-beat.ts'
 import { SLICE, samplePeriod } from './comparison-samples.ts'
+import { isCumulative } from './effect.ts'
 
 /** A small improvement over the other run counts only if it recurs with this many other random seeds. */
 const OTHER_SEEDS = 2
@@ -35,7 +36,7 @@ const SMALL_GAIN = 0.1
 /** A setting or mechanism is decisive if restoring it leaves less than this fraction of the harm. */
 const MAX_REMAINING_HARM = 0.5
 /** A total that differs from the story's by more than this fraction is quoted with the time up to which it counts. */
-const CLEAR_DIFFERENCE = 0.25
+const CLEAR_DIFFERENCE = 0.1
 /** The precision of the search for the mechanism's first intervention, as a fraction of the incident's length. */
 const SEARCH_STEP = 1 / 500
 /** If the comparison shows no benefit yet within this much playback time after an action, it adds "Play on." */
@@ -223,26 +224,44 @@ function describePurpose({ declared, lab, period, resolved, scenario, verdict }:
   return declared.purpose?.(paramsAt(lab, verdict.subject === 'own' ? scenario : resolved.scenario, period.to)) ?? ''
 }
 
+/** Replays a run and returns the verdict's totals at each of the ascending `times`, counted from the period's start. */
+function* readTotals(
+  { lab, period }: Candidate,
+  scenario: Scenario,
+  figures: readonly Figure[],
+  times: readonly Millis[],
+): Replays<readonly (readonly number[])[]> {
+  const run = startRun(lab, scenario)
+  const readings: (readonly number[])[] = []
+  for (const time of [period.from, ...times]) {
+    while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield 0
+    readings.push(figures.map(({ read }) => read(run.world, run.params, run.now)))
+  }
+  const [start = [], ...later] = readings
+  return figures.map((figure, index) =>
+    later.map((totals) => totals[index]! - (isCumulative(figure) && !figure.isOfLatest ? start[index]! : 0)),
+  )
+}
+
 /**
- * Whether either run has clearly more or less of the verdict's harm at the end of the compared period than at
- * `playedTo`, where the story ends. The period can end in a lull between two harms, or beyond what has been played.
+ * Whether a number that the verdict quotes is clearly different at `playedTo`, where the story ends. The verdict quotes
+ * both runs' totals of its first metric, and the gap between the runs in the others. Beyond `playedTo`, only the user's
+ * total counts, because looking ahead is meant to include the other run's harm and the downside.
  */
 function* differsFromPlayed(pair: Candidate, playedTo: Millis): Replays<boolean> {
   const { lab, period, resolved, scenario, verdict } = pair
-  const figure = findFigure(lab, verdict.charted)
-  if (!figure || figure.isBenefit || period.to === playedTo) return false
-  // A story can quote the other run's total too, but only as far as it has been played.
-  for (const each of period.to < playedTo ? [scenario, resolved.scenario] : [scenario]) {
-    const run = startRun(lab, each)
-    const totals: number[] = []
-    for (const time of [period.from, Math.min(period.to, playedTo), Math.max(period.to, playedTo)]) {
-      while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield 0
-      totals.push(figure.read(run.world, run.params, run.now))
-    }
-    const [start = 0, earlier = 0, later = 0] = totals
-    if (Math.abs(later - earlier) > Math.max(figure.margin ?? 1, CLEAR_DIFFERENCE * (later - start))) return true
-  }
-  return false
+  const figures = verdict.figures.flatMap((key) => findFigure(lab, key) ?? [])
+  if (period.to === playedTo || figures.length === 0) return false
+  const times = [Math.min(period.to, playedTo), Math.max(period.to, playedTo)]
+  const differs = ([earlier = 0, later = 0]: readonly number[], { margin = 1 }: Figure): boolean =>
+    Math.abs(later - earlier) > Math.max(margin, CLEAR_DIFFERENCE * Math.abs(later))
+  const own = yield* readTotals(pair, scenario, figures, times)
+  if (period.to > playedTo) return differs(own[0]!, figures[0]!)
+  const other = yield* readTotals(pair, resolved.scenario, figures, times)
+  return figures.some((figure, index) => {
+    const gaps = own[index]!.map((total, at) => total - other[index]![at]!)
+    return (index === 0 ? [own[0]!, other[0]!] : [gaps]).some((quoted) => differs(quoted, figure))
+  })
 }
 
 /** Returns the pair with clauses that name overdue work, for each total that ends with some in either run. */
@@ -273,12 +292,7 @@ export function* findAnswer(catalogLab: AnyLab, declared: LabComparison, inciden
   // Just after an action, the runs may only look alike because it is too early, so advise the reader to play on.
   const sinceAction = incident.to - Math.max(incident.from, acts.at(-1)?.at ?? 0)
   const isEarly = kind === 'noGain' && period.end === 'open' && sinceAction < EARLY * playSpeedOf(catalogLab)
-  // A comparison waits for the recovery only so long. If the user has played further, their own totals are higher.
-  const isCutShort = period.to < incident.to && (period.end === 'own' || period.end === 'both')
-  // If the story ends while the run is failing, the comparison goes on to count a recovery that has not been played.
-  const isAhead =
-    period.to > incident.to && samples.findLast(({ time }) => time <= incident.to)?.own.status.tone === 'failed'
-  const needsEnd = isCutShort || isAhead || (yield* differsFromPlayed(pair, incident.to))
+  const needsEnd = yield* differsFromPlayed(pair, incident.to)
   const extent = isEarly ? ' Play on.' : needsEnd ? ` This counts up to ${formatEventTime(period.to)}.` : ''
   // "With retries, …" would otherwise read as the user's own run.
   const isOfRestored = resolved.other.kind === 'restored' && pair.verdict.subject === 'other'

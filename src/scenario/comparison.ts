@@ -129,6 +129,19 @@ function readLastOutcome(lab: AnyLab, samples: readonly RunSample[], last: RunOu
   return { ...last, figures: { ...last.figures, ...Object.fromEntries(peaks) } }
 }
 
+/**
+ * Returns NaN for each metric about the latest of a series that does not change in either run during the period, since
+ * it describes something from before.
+ */
+function blankOutdated(lab: AnyLab, { period, samples }: SampledPeriod): RunOutcome['figures'] {
+  const isConstant = (key: string, side: Verdict['subject']): boolean =>
+    new Set(samples.map((each) => each[side].outcome.figures[key])).size === 1
+  const outdated = Object.entries(figuresOf(getComparisonSpec(lab))).filter(
+    ([key, { isOfLatest }]) => isOfLatest && period.from > 0 && isConstant(key, 'own') && isConstant(key, 'other'),
+  )
+  return Object.fromEntries(outdated.map(([key]) => [key, NaN]))
+}
+
 /** The input of the functions that word a verdict. `outcomes` begins with the run that the verdict describes. */
 interface Case extends ComparedPair, Pick<JudgedComparison, 'lab' | 'outcomes' | 'period'> {
   readonly subject: Verdict['subject']
@@ -246,6 +259,11 @@ function findReason(pair: Case, kind: ComparisonSummary['kind']): Reason | undef
 
 type Sentence = Pick<ComparisonSummary, 'text' | 'figures'>
 
+const addReason = ({ figures, text }: Sentence, { shown: [because, ...shown] }: Reason): Sentence => ({
+  text: `${text} ${because}`,
+  figures: [...figures, ...shown],
+})
+
 /**
  * Lists the wordings of a verdict from the fullest to the shortest. The lab's reason, if any, replaces the hint and the
  * "because" clause.
@@ -254,7 +272,6 @@ function* listWordings(pair: Case, reason: Reason | undefined, { previous }: Wor
   const word = (length: NonNullable<Wording['length']>, isHinted = false): Sentence =>
     describePair(pair, { previous, length }, isHinted)
   if (reason) {
-    const [because, ...shown] = reason.shown
     const { gains, downsides } = getComparisonSpec(pair.lab)
     const losses = [false, true].flatMap((isBrief) =>
       reason.kind === 'gain' || reason.kind === 'noGain'
@@ -265,10 +282,13 @@ function* listWordings(pair: Case, reason: Reason | undefined, { previous }: Wor
     // To fit the reason for a gain, never cut the verdict down to its first clause, because that would drop the
     // downside.
     const leads = reason.kind === 'gain' ? [] : [word('lead')]
-    for (const { figures, text } of [...wholes, ...losses, ...leads])
-      yield { text: `${text} ${because}`, figures: [...figures, ...shown] }
+    for (const sentence of [...wholes, ...losses, ...leads]) yield addReason(sentence, reason)
   }
-  for (const length of LENGTHS) yield* [word(length, true), word(length)]
+  for (const length of LENGTHS) {
+    // If there is no room for the downside anyway, the reason for a gain may still fit.
+    if (length === 'lead' && reason?.kind === 'gain') yield addReason(word(length), reason)
+    yield* [word(length, true), word(length)]
+  }
 }
 
 /**
@@ -285,10 +305,11 @@ function judge(pair: Case, { fits = (text) => text.length <= MAX_LENGTH, previou
   const without = getComparisonSpec(lab)
   const { figures: told, kind } = describePair(pair, { previous }, false)
   const isOfMechanism = resolved.other.kind === 'without' || resolved.other.kind === 'restored'
+  // A verdict that begins with a loss is no gain, even if a lesser metric improved.
   const gain = listClearDifferences(without, ...outcomes, previous).find(
     ({ figure, isBetter, key }) =>
       isBetter &&
-      told.includes(key) &&
+      (kind === 'worse' ? key === told[0] : told.includes(key)) &&
       (key in without.gains || (kind !== 'worse' && (!figure.isInternal || figure.isSymptom))),
   )
   // Do not count a mere saving, such as fewer messages, as helping, because it is not what the mechanism is for.
@@ -329,7 +350,7 @@ export function judgeComparison(
       last[side].outcome,
     )
     const [all, judging] = [resolved.lab, lab].map((each) => toCompared(each, outcome, start, period.isSinceSwitch))
-    return { ...outcome, figures: { ...all?.figures, ...judging?.figures } }
+    return { ...outcome, figures: { ...all?.figures, ...judging?.figures, ...blankOutdated(resolved.lab, sampled) } }
   }
   const isOther = pair.isRemedy || (resolved.other.kind === 'restored' && last.own.outcome.isOff)
   const outcomes = isOther ? ([read('other'), read('own')] as const) : ([read('own'), read('other')] as const)

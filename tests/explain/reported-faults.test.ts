@@ -67,6 +67,16 @@ test.each([
   expect(await askEnding()).toMatch(/lost while in use instead of \d+\. This counts up to/)
 })
 
+test('a comparison that counts later successes says how far it counts, and keeps its reason', async () => {
+  const { askEnding } = await tell('circuit-breaker/play?acts=7820:kill;13330:heal&at=25397')
+  expect(await askEnding()).toMatch(/succeeded instead of .* retry storm .* This counts up to 00:43\.3\./)
+})
+
+test('a comparison does not quote the delay of a change from before the incident', async () => {
+  const { askEnding } = await tell('push-or-pull/play?changes=0&acts=2000:sendOne;30000:away&at=45000')
+  expect(await askEnding()).not.toContain('a change took')
+})
+
 test('a comparison of settings does not end on the mechanism’s purpose', async () => {
   const { askEnding } = await tell(
     'deployment-controller/play?acts=86200:failureLimit=19;112900:breakVersion&at=220000',

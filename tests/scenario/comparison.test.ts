@@ -238,3 +238,11 @@ test.each([
 ])('the value of “%s” cannot be read as a part of the count after it', (ownName, text) => {
   expect(explain(SETTINGS, { failed: [189, 9] }, { resolved: { ownName } }).text).toBe(text)
 })
+
+test('a verdict that begins with a loss has no gain, although a lesser metric improved', () => {
+  expect(explain(WITHOUT, { lost: [9, 1], failed: [1, 9] })).toMatchObject({
+    kind: 'worse',
+    figures: ['lost', 'failed'],
+    hasGain: false,
+  })
+})
