@@ -80,6 +80,8 @@ export interface Highlight {
   readonly resolved?: readonly string[]
   /** State machines only: the counts, levels and timers of the transitions that declare `hasProgress`. */
   readonly guards?: Guards
+  /** State machines only: the transitions whose label no longer describes their latest firing. They are not lit. */
+  readonly outdated?: readonly string[]
   /** Designs only: the variables and the values that conditions compare, as text by name. */
   readonly values?: Readonly<Record<string, string>>
   /** For a diagram shared by many nodes or requests: how many are in each state. */

@@ -166,6 +166,18 @@ test('an older expiry is marked while its former holder’s write is recent', as
   expect(shownAt(later + 3000).nodes.has('expired')).toBe(false)
 })
 
+test.each([
+  ['none', 'published'],
+  ['published', 'none'],
+])('a late write is no longer lit once fencing goes from %s to %s, which changes its label', async (before, after) => {
+  const { shownAt } = await open('distributed-lock', 'life', [
+    { at: 1000, set: { fencing: before } },
+    { at: 3000, do: 'pause' },
+    { at: 7000, set: { fencing: after } },
+  ])
+  expect([6900, 7100, 10_000].map((time) => 'writesLate' in shownAt(time).marks)).toEqual([true, false, false])
+})
+
 test('in a population, a failure is wider than every routine transition', async () => {
   const { marks, nodes } = (await open('health-checks', 'check', [{ at: 6000, do: 'dbDown' }])).shownAt(20_000, 2)
   expect(Object.keys(marks).filter((key) => marks[key]!.width > 2)).toEqual(['fails'])

@@ -126,6 +126,7 @@ export function createTransitionEmphasis(
     const eventOf = ({ part }: Transition): number => lastEvent[part]!
     const taken = transitions
       .filter(({ part }) => counts[part] && lastTime[part]! >= (highlight.tracedSince ?? -Infinity))
+      .filter(({ key }) => !highlight.outdated?.includes(key))
       .sort((a, b) => eventOf(a) - eventOf(b))
     const moves = taken.filter(({ stays }) => !stays)
     const fired = taken.filter(({ part }) => position.time - lastTime[part]! <= JUST_FIRED * speed)

@@ -209,6 +209,8 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
     highlight: (world, values, now) => ({
       ...withStaleWrite(lifeHighlight(world, values, now), world, now),
       guards: lockGuards(world, values, now),
+      // The label follows the fencing setting, which may have changed since the write.
+      outdated: findStaleWrite(world)?.isStored === (values.fencing === 'none') ? [] : ['writesLate'],
     }),
     labels: machineLabels,
     omits: lifeOmits,

@@ -9,11 +9,11 @@ interface StaleWrite {
   readonly followsExpiry: boolean
 }
 
-/** Finds a recent write, from any client, that was stale or rejected. */
-export function findStaleWrite(world: LockWorld, now: Millis): StaleWrite | undefined {
+/** Finds the latest write, from any client, that was stale or rejected. With `now`, it must be recent. */
+export function findStaleWrite(world: LockWorld, now?: Millis): StaleWrite | undefined {
   const { at, client, flags, resource, token } = world.writes
   const index = ringIndexes(world.writes).findLast((each) => (flags[each]! & (STALE | STORED)) !== STORED)
-  if (index === undefined || !isRecentFailure(now - at[index]!)) return undefined
+  if (index === undefined || (now !== undefined && !isRecentFailure(now - at[index]!))) return undefined
   return {
     isStored: (flags[index]! & STORED) !== 0,
     followsExpiry: resource[index] === 0 && token[index] === actorOf(world, client[index]!).obstacles.expiredToken,
