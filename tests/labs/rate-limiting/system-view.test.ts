@@ -31,6 +31,16 @@ test('the backend’s load falls once a burst has left the window, and its peak 
   expect(afterBurst({ window: 500 })).toMatchObject({ received: 0, rows: { 0: { peak: 10 } } })
 })
 
+test('the backend’s load includes the calls from before a change of settings', () => {
+  const acts = [
+    { at: 5000, do: 'burst', with: { calls: 4 } },
+    { at: 5100, set: { capacity: 50 } },
+    { at: 5200, do: 'burst', with: { calls: 3 } },
+  ]
+  const { now, params, world } = play(begin({ ...bucket, window: 1000 }, acts), 5500)
+  expect(readSystem(world, params, now).received).toBe(7)
+})
+
 test('rejections are attributed to their sender', () => {
   expect(afterBurst({ users: 2 }, 2).senders).toMatchObject([
     { allowed: 0, rejected: 0, rejectedRate: 0 },

@@ -1,10 +1,9 @@
-import { valueAt } from '../../../base/ring-buffer.ts'
 import type { Millis } from '../../../base/units.ts'
 import { type ActivityEntry, measureActivityRates, recentActivity } from '../../../kits/activity-log.ts'
 import { nominalLimit } from '../model/bounds.ts'
 import { historySlot, oldestHistoryIndex } from '../model/history.ts'
 import { LIMITER_COUNT, limiterIndex } from '../model/lanes.ts'
-import { createLimiterStats } from '../model/metrics.ts'
+import { countAllowedAfter, createLimiterStats } from '../model/metrics.ts'
 import { outcomeCode } from '../model/users.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import { hasWorkers } from '../params/backend.ts'
@@ -107,11 +106,8 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
 export function countReceived(world: LimiterWorld, { focus, window }: LimiterParams, now: Millis): number {
   const designStats = readDesignStats(world)
   const lane = designStats ? 0 : limiterIndex[focus]
-  const { recent, stride } = designStats ?? world.stats
-  const times = recent[lane]!
-  let first = 0
-  while (first < times.size && valueAt(times, first) <= now - window) first += 1
-  return Math.max(0, (times.size - first - 1) * stride[lane]! + 1)
+  const periods = designStats ? [designStats] : [...world.earlierStats, world.stats]
+  return periods.reduce((sum, stats) => sum + countAllowedAfter(stats, lane, now - window), 0)
 }
 
 /** The backend's capacity in calls per window, or NaN if it is unknown, shared by users or set by its workers. */
