@@ -56,6 +56,7 @@ test.each([
     'keda: { autoscaling: { minReplicaCount: 3, maxReplicaCount: 7, targetCPU: 50 } }',
     { minInstances: 3, maxInstances: 7 },
   ],
+  ['kubectl autoscale deployment web --max=5 --memory=512Mi', { hpaOnCpu: false, hpaMemoryValue: 512 }],
   ['web: { minReplicas: 3, hpa: { maxReplicas: 7 } }', { minInstances: 3 }],
   ['kubectl autoscale deployment web --max=5 --cpu=50% --memory=70%', { hpaCpu: 0.5, hpaMemory: 0.7 }],
   ['web  Deployment/web  cpu: 5%/50%, memory: 60%/70%  1  10  1  18s', { hpaCpu: 0.5, hpaMemory: 0.7 }],

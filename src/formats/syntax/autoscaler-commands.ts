@@ -7,7 +7,7 @@ interface Autoscaler {
   readonly max: string | undefined
   /** The CPU target as a percentage. Undefined for the default. */
   readonly cpu: string | undefined
-  /** The memory target as a percentage. */
+  /** The memory target as a percentage, or as an amount with its unit. */
   readonly memory: string | undefined
   /** Custom and external metrics, as in a manifest. */
   readonly others?: readonly Fields[]
@@ -25,8 +25,10 @@ function readCommand(text: string): Autoscaler | undefined {
   const [, min] = /--min[= ](\S+)/.exec(command) ?? []
   const [, max] = /--max[= ](\S+)/.exec(command) ?? []
   const [, cpu] = /--cpu(?:-percent[= ]|[= ](?=\d+%))([^\s%]+)/.exec(command) ?? []
-  const [, memory] = /--memory[= ](\d+)%/.exec(command) ?? []
-  return max && (cpu || memory || !/--(?:cpu|memory)\b/.test(command)) ? { min, max, cpu, memory } : undefined
+  const [, memory] = /--memory[= ](\d+(?=%)|\d+[kKMG]i?\b)/.exec(command) ?? []
+  return max && (cpu || !/--cpu\b/.test(command)) && (memory || !/--memory\b/.test(command))
+    ? { min, max, cpu, memory }
+    : undefined
 }
 
 const POLICY = /Type: (\w+) +Value: (\d+) +Period: (\d+) seconds/g
@@ -66,11 +68,12 @@ function readDescription(text: string): Autoscaler | undefined {
   const [, min] = /^ *Min replicas:\s+(\d+)/m.exec(description) ?? []
   const [, max] = /^ *Max replicas:\s+(\d+)/m.exec(description) ?? []
   const [, cpu] = /resource cpu on pods .{0,200}\/ (\d+)%/.exec(description) ?? []
-  const [, memory] = /resource memory on pods .{0,200}\/ (\d+)%/.exec(description) ?? []
+  const [, memory] = /resource memory on pods\b.{0,200}\/ (\d+(?=%)|\d+[kKMG]i?\b)/.exec(description) ?? []
   const others = readNamedMetrics(description)
+  const isRead = cpu || (memory && !description.includes('resource cpu'))
   const scaleUp = readRules(description, 'Up')
   const scaleDown = readRules(description, 'Down')
-  return max && (cpu || memory)
+  return max && isRead
     ? { min, max, cpu, memory, others, behavior: (scaleUp ?? scaleDown) && { scaleUp, scaleDown } }
     : undefined
 }
@@ -91,24 +94,26 @@ function readTable(text: string): Autoscaler | undefined {
     label === undefined && unlabeled.length > 1
       ? `The targets have no labels, so the last one (${cpu}%) was taken for CPU, and the one before for memory. To be sure, import the manifest.`
       : undefined
-  return max && (cpu || memory) ? { min, max, cpu, memory, assumption } : undefined
+  return max && (cpu || (memory && !row.includes('cpu:'))) ? { min, max, cpu, memory, assumption } : undefined
 }
 
 const findAutoscaler = (text: string): Autoscaler | undefined =>
   readCommand(text) ?? readDescription(text) ?? readTable(text)
 
-/** Returns the keys of the first HPA's `spec`. A text without a utilization target is returned unchanged. */
+function toResourceMetric(name: string, value: string): string {
+  const target = /^\d+[kKMG]i?$/.test(value) ? 'AverageValue, averageValue' : 'Utilization, averageUtilization'
+  return `{ type: Resource, resource: { name: ${name}, target: { type: ${target}: ${value} } } }`
+}
+
+/** Returns the keys of the first HPA's `spec`. A text without a readable CPU or memory target is returned unchanged. */
 export function readAutoscalerCommand(text: string): string {
   const found = findAutoscaler(text)
   if (!found) return text
   const { behavior, cpu, max, memory, min, others = [] } = found
-  const metrics = Object.entries({ cpu, memory })
-    .filter(([, percent]) => percent !== undefined)
-    .map(
-      ([name, percent]) =>
-        `{ type: Resource, resource: { name: ${name}, target: { type: Utilization, averageUtilization: ${percent} } } }`,
-    )
-    .concat(others.map((metric) => JSON.stringify(metric)))
+  const metrics = [
+    ...Object.entries({ cpu, memory }).flatMap(([name, target]) => (target ? toResourceMetric(name, target) : [])),
+    ...others.map((metric) => JSON.stringify(metric)),
+  ]
   const lines = [
     min && `minReplicas: ${min}`,
     `maxReplicas: ${max}`,

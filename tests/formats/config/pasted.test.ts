@@ -195,7 +195,7 @@ test.each([
   ['rate-limiting', 'http {\n  limit_req_zone $host zone=api:1m rate=7r/s;\n}', /^Line 2: .*no effect/],
   ['rate-limiting', 'limit_req zone=api burst=7 nodelay;', /^Line 1: .*is missing/],
   ['rate-limiting', 'server {\n  limit_req zone=api;\n}', /^Line 2: .*is missing/],
-  ['autoscaling', 'kubectl autoscale deploy web --max=7 --memory=60%', /not recognised/],
+  ['autoscaling', 'kubectl autoscale deploy web --max=7 --cpu=500m --memory=60%', /not recognised/],
   ['circuit-breaker', 'Policy.Handle<Exception>().CircuitBreaker(options.Count, options.Wait)', /need numbers/],
 ])('%s rejects the paste %j', async (lab, text, message) => {
   expect(await paste(lab, text)).toMatchObject({ failed: expect.stringMatching(message) })
