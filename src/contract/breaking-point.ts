@@ -113,8 +113,8 @@ export interface BreakingPoint<V extends ParamValues = ParamValues> {
   readonly settings: readonly (keyof V & string)[]
   /**
    * The keys of the operating conditions that may affect the result and that no configuration file states, such as the
-   * load or the number of backends. The result names all that are in use, without testing them, because the user's real
-   * values can be any multiple of the assumed ones.
+   * load or the number of backends. The result names each one that is in use without varying it, because the user's
+   * real values can be any multiple of the assumed ones.
    */
   readonly circumstances?: readonly (keyof V & string)[]
   /**
@@ -147,16 +147,19 @@ export interface BreakingPoint<V extends ParamValues = ParamValues> {
    */
   isTie?(params: V, value: number): boolean
   /**
-   * Returns the largest value that is safe from a limit which the configuration sets but the lab does not simulate,
-   * such as NGINX's `limit_conn` (name it in `caveats`), or the start of a range that `isTie` skips, if test runs can
-   * pass beyond that range. No larger value is said to hold.
+   * Returns an upper bound for the value that is reported as safe. Use it for a limit that the configuration sets but
+   * the lab does not simulate, such as NGINX's `limit_conn` (name it in `caveats`). Also use it for the start of a
+   * range that `isTie` skips, if test runs can pass beyond that range.
    */
   maxHeld?(params: V): number
-  /** Where less is worse, returns the smallest value that is safe in a state which the test runs do not start from. */
+  /**
+   * Returns a lower bound for the value that is reported as safe, where smaller values are worse. Use it if the real
+   * system can be in a less favourable state than the one from which the test runs start.
+   */
   minHeld?(params: V): number
   /**
-   * For a fault that must last long enough to be detected, returns by how much timing alone can move the detection.
-   * Test runs can miss the worst timing, so a length holds only if they also detect a fault that is this much shorter.
+   * For a fault that must last long enough to be detected, returns how far timing alone can shift its detection. Test
+   * runs can miss the worst timing, so a length is reported only if they also detect a fault that is this much shorter.
    */
   timingMargin?(params: V): Millis
   /**
@@ -178,8 +181,8 @@ export interface LabBreakingPoints<V extends ParamValues = ParamValues> {
    */
   readonly unstated?: readonly (keyof V & string)[]
   /**
-   * For a lab that also imports files unrelated to its breaking points: its results join the list of all labs only if a
-   * file gives one of these settings.
+   * For a lab that also imports files unrelated to its breaking points. When the results of several labs are listed
+   * together, this lab's are included only if a file gives one of these settings.
    */
   readonly configuredBy?: readonly (keyof V & string)[]
   /** Returns values for what a configuration does not state, such as a load with which these settings run healthy. */
@@ -230,8 +233,8 @@ export const periodWith = (requests: number, rate: number): Millis =>
   PERIODS.find((period) => (rate * period) / 1000 <= requests) ?? MIN_PERIOD
 
 /**
- * Returns the caveat for a test of scattered connection errors, if enough calls begin before the first success for
- * their errors alone to reach the threshold of `failures`.
+ * Returns the caveat for a test with random connection errors, if so many calls begin before the first success returns
+ * that their errors alone could reach the threshold of `failures`.
  */
 export const describeColdStart = (rate: number, serviceTime: Millis, failures: number): string | false =>
   (rate * serviceTime) / 1000 >= failures &&

@@ -117,7 +117,10 @@ export interface ImportRules extends ImportWorld {
   readonly breakingPoints: LabBreakingPoints | undefined
 }
 
-/** In a file with several Kubernetes workloads, the one that an entry belongs to. Labs read the main one by default. */
+/**
+ * In a file with several Kubernetes workloads, the one that the imported settings belong to. Labs read the main one by
+ * default.
+ */
 export interface ImportedWorkload {
   readonly name: string
   readonly isMain: boolean
