@@ -117,3 +117,39 @@ test('the rate at which one host is ejected is not passed off as its service’s
   const loaded = await loadImported('circuit-breaker', 'outlierDetection: { maxEjectionPercent: 100 }')
   expect(searchValues(loaded, 'openingTime').caveats?.join(' ')).toContain('divide a service’s load by its hosts')
 })
+
+test('Istio’s panic mode does not keep unready pods in rotation', async () => {
+  const istio = { outliers: true, outlierShare: 0.5, panicThreshold: 0.5 }
+  const loaded = await loadImported('health-checks', 'readinessProbe: { periodSeconds: 5 }\nlivenessProbe: {}', istio)
+  expect(searchValues(loaded, 'outage').holds?.value).toBeLessThanOrEqual(10_000)
+})
+
+test('an outage that panic mode absorbs says so', async () => {
+  const loaded = await loadImported('health-checks', 'outlier_detection: { max_ejection_percent: 100 }')
+  expect(searchValues(loaded, 'outage').reason).toContain('panic mode')
+})
+
+const address = '{ socket_address: { address: 192.0.2.1, port_value: 80 } }'
+const endpoints = (count: number): string =>
+  `load_assignment: { endpoints: [{ lb_endpoints: [${Array(count).fill(`{ endpoint: { address: ${address} } }`)}] }] }`
+
+test.each([
+  ['health-checks', endpoints(3), { replicas: 3 }],
+  ['health-checks', `type: STRICT_DNS\n${endpoints(1)}`, { replicas: 2 }],
+  ['circuit-breaker', endpoints(3), { clusterHosts: 3 }],
+  ['api-gateway', `hosts: [${address}, ${address}]`, { backends: 2 }],
+])('%s counts the hosts of an Envoy cluster (%#)', async (id, hosts, settings) => {
+  const { scenario } = await loadImported(id, `name: a\noutlier_detection: { max_ejection_percent: 25 }\n${hosts}`)
+  expect(scenario.params).toMatchObject(settings)
+})
+
+test.each([
+  ['consecutive5xxErrors: 3, consecutiveLocalOriginFailures: 10', ['failuresToOpen']],
+  // Istio leaves Envoy's default of 5 in force.
+  ['consecutive5xxErrors: 3, consecutiveLocalOriginFailures: 0', ['failuresToOpen']],
+  ['consecutive5xxErrors: 5, consecutiveLocalOriginFailures: 3', []],
+])('split errors with %s leave %j unread', async (keys, unread) => {
+  const importers = await loadImporters(await loadLab('circuit-breaker'))
+  const text = `outlierDetection: { splitExternalLocalOriginErrors: true, ${keys} }`
+  expect(await importText(importers, text)).toMatchObject([{ unread }])
+})

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import { accountFor } from '../syntax/accounting.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
 import type { Notice } from '../syntax/notice.ts'
-import { collectNested, FieldReader, fieldOf, itemsOf, scalarText } from '../syntax/source.ts'
+import { collectNested, FieldReader, fieldOf, findObjectsWith, itemsOf, scalarText } from '../syntax/source.ts'
 import type { Named } from './choose.ts'
 import { type Config, type ConfigEntry, noticeIf, type ReadFailure } from './config.ts'
 
@@ -12,6 +12,8 @@ export interface OutlierDetection {
   readonly errorsInRow: number
   /** Number of consecutive 500 responses that ejects a host, or 0 if none does. */
   readonly serverErrorsInRow: number
+  /** Number of consecutive connection failures or timeouts that ejects a host, or 0 if none does. */
+  readonly localErrorsInRow: number
   /** Set if Envoy enforces `consecutive_5xx` only some of the time. */
   readonly isSampled?: boolean
   /** Set if the file has Istio's `consecutiveErrors`, so that `errorsInRow` depends on the version of Istio. */
@@ -101,6 +103,7 @@ function envoyOutliers(input: unknown): OutlierDetection {
   return {
     errorsInRow: lowestThreshold(server, gateway, local),
     serverErrorsInRow: server,
+    localErrorsInRow: split ? local : lowestThreshold(server, gateway),
     isSampled: sampled.has('Consecutive5xx'),
     failures: byShare || byLocalShare ? failures() : undefined,
     serverErrors: server > 0 || gateway > 0 || byShare,
@@ -120,9 +123,9 @@ function envoyOutliers(input: unknown): OutlierDetection {
 function istioEjection(fields: unknown): Ejection {
   const input = fieldOf(fields, 'outlierDetection')
   const source = new FieldReader(input, 'outlierDetection')
-  // Istio's `applyOutlierDetection` ignores the retired `consecutiveErrors`, and takes a percentage of 0 as unset.
+  // Istio's `applyOutlierDetection` ignores the retired `consecutiveErrors`, and takes these zeros as unset.
   const hasRetiredKey = source.take('consecutiveErrors') !== undefined
-  source.ignoreIfEqual('maxEjectionPercent', 0)
+  source.ignoreIfEqual('maxEjectionPercent', 0).ignoreIfEqual('consecutiveLocalOriginFailures', 0)
   const server = source.integer('consecutive5xxErrors', 0) ?? source.fallback('consecutive5xxErrors', 5)
   const gateway = source.integer('consecutiveGatewayErrors', 0) ?? source.fallback('consecutiveGatewayErrors', 0)
   const local = source.flagOr('splitExternalLocalOriginErrors', false)
@@ -132,6 +135,7 @@ function istioEjection(fields: unknown): Ejection {
   const outliers = {
     errorsInRow: lowestThreshold(server, gateway, local),
     serverErrorsInRow: server,
+    localErrorsInRow: local || lowestThreshold(server, gateway),
     hasRetiredKey,
     failures: undefined,
     serverErrors: server > 0 || gateway > 0,
@@ -160,6 +164,16 @@ export function readEjection({ system, fields }: Cluster): Ejection {
     panicThreshold: threshold === undefined ? 0.5 : (panic.percent('value') ?? panic.fallback('value', 0, 'share')),
     notices: panic.finish(),
   }
+}
+
+/** Counts the hosts of the first priority, or those in the `hosts` of Envoy's v2 API. Undefined if they are discovered. */
+export function countHosts({ fields }: Cluster): number | undefined {
+  const localities = itemsOf(fieldOf(fields, 'loadAssignment', 'endpoints'))
+  const preferred = localities.filter((locality) => !fieldOf(locality, 'priority'))
+  const count = findObjectsWith(preferred, 'endpoint').length || itemsOf(fieldOf(fields, 'hosts')).length
+  // One name may resolve to any number of hosts.
+  const isDiscovered = count === 1 && /^(STRICT_DNS|EDS)$/i.test(scalarText(fieldOf(fields, 'type')) ?? '')
+  return count === 0 || isDiscovered ? undefined : count
 }
 
 export const envoyCluster = (fields: Fields): Cluster => ({

@@ -170,12 +170,32 @@ const checksDatabase = (scope: HealthParams['liveReads'], isCritical: boolean): 
 const restartsInOutage = ({ dbCritical, liveReads }: HealthParams): boolean => checksDatabase(liveReads, dbCritical)
 
 /**
+ * Whether panic mode cannot save a service. Outlier detection beside a readiness probe stands for a mesh, in which an
+ * unready pod is no endpoint of the proxy, while the model would still route to it.
+ */
+const bypassesPanic = ({ dbCritical, outliers, readyReads, rotationBy }: HealthParams): boolean =>
+  outliers && rotationBy === 'readiness' && checksDatabase(readyReads, dbCritical)
+
+/** Says why no outage empties a service, if only a proxy with a panic threshold checks its pods. */
+function describePanic(values: HealthParams): string | undefined {
+  const { panicThreshold, readyReads, rotationBy } = values
+  const isOnlyProxy = !hasLiveness(values) && (rotationBy === 'active' || readyReads === 'none')
+  if (!isOnlyProxy || panicThreshold === 0) return undefined
+  return (
+    `With under ${Math.round(100 * panicThreshold)}% of the pods healthy, panic mode sends requests to all of them, ` +
+    'unless Envoy has fail_traffic_on_panic. A Kubernetes readiness probe can still remove every pod.'
+  )
+}
+
+/**
  * The longest outage in which no probe of the database can fail often enough. The kubelet times a probe from its pod's
  * start, so pods that started together fail together, which the test runs' independent timers rarely do.
  */
 function safeOutage(values: HealthParams): Millis {
   const { dbCritical, liveFall, livePeriod, panicThreshold, readyFall, readyPeriod, readyReads, rotationBy } = values
-  const isRemoved = rotationBy === 'readiness' && panicThreshold === 0 && checksDatabase(readyReads, dbCritical)
+  const isRemoved =
+    bypassesPanic(values) ||
+    (rotationBy === 'readiness' && panicThreshold === 0 && checksDatabase(readyReads, dbCritical))
   const limit = Math.min(
     isRemoved ? (readyFall - 1) * readyPeriod : Infinity,
     restartsInOutage(values) ? (liveFall - 1) * livePeriod : Infinity,
@@ -344,7 +364,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
         failsAtOnce(values) && 'One 503 fails Envoy’s check, as it does without retriable_statuses.',
       ],
       whyNot(values) {
-        if (shortestTimeout(values) < Infinity || values.outliers) return undefined
+        if (shortestTimeout(values) < Infinity || values.outliers) return describePanic(values)
         return hasShallowProbe(values)
           ? 'The probes check only a port (tcpSocket), a file or a process ID, so no probe queries the database.'
           : 'There is no probe to restart a pod or to take it out of the rotation.'
@@ -360,6 +380,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
             ...withLoadPerService(values),
             // A request that the cache serves would end the consecutive errors that outlier detection counts.
             ...(values.outliers && { cacheHits: 0 }),
+            ...(bypassesPanic(values) && { panicThreshold: 0 }),
             ...(failsAtOnce(values) && { lbFall: 1 }),
           },
           acts: faultLasting(length, at, 'dbDown', 'heal'),

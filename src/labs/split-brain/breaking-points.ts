@@ -27,7 +27,6 @@ export const breakingPoints: LabBreakingPoints<ClusterParams> = {
   calm: { loss: 0 },
   assume: ({ electionTimeout }) => ({ latency: Math.min(50, roundDown(electionTimeout / 20)) }),
   sizeForLoad: ({ writeRate }) => ({ diskRate: Math.max(DISK_RATE, roundUp(2 * writeRate)) }),
-  unstated: ['nodes'],
   points: [
     {
       key: 'stall',
@@ -36,7 +35,7 @@ export const breakingPoints: LabBreakingPoints<ClusterParams> = {
       quantity: { kind: 'argument', act: 'stall', key: 'duration' },
       typical: 2000,
       settings: ['electionTimeout', 'heartbeat'],
-      circumstances: ['latency'],
+      circumstances: ['latency', 'nodes'],
       whyNot: whyNoElection,
       range: (values) => [values.electionTimeout / 20, 10 * longestTimeoutOf(values)],
       // Consul's followers check periodically, so the simulated ones can take twice as long to notice.

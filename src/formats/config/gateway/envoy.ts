@@ -4,6 +4,7 @@ import { blockIf } from '../../syntax/notice.ts'
 import { collectNested, FieldReader, fieldOf, findObjectsWith, itemsOf, scalarText } from '../../syntax/source.ts'
 import {
   type Cluster,
+  countHosts,
   describeEjectionLimit,
   type Ejection,
   envoyCluster,
@@ -104,19 +105,20 @@ function cluster(found: Cluster): GatewayPart {
   const localities = itemsOf(fieldOf(fields, 'loadAssignment', 'endpoints'))
   const preferred = localities.filter((locality) => !fieldOf(locality, 'priority'))
   const hosts = findObjectsWith(preferred, 'endpoint').map((host) => new FieldReader(host, 'lb_endpoints'))
-  // One name may resolve to any number of hosts.
-  const discovered = hosts.length <= 1 && /^(STRICT_DNS|EDS)$/i.test(scalarText(fieldOf(fields, 'type')) ?? '')
+  const count = countHosts(found) ?? 0
+  const discovered = count === 0 && /^(STRICT_DNS|EDS)$/i.test(scalarText(fieldOf(fields, 'type')) ?? '')
   const policy = fieldOf(fields, 'loadBalancingPolicy')
     ? 'load_balancing_policy'
     : (scalarText(fieldOf(fields, 'lbPolicy'))?.toUpperCase() ?? 'ROUND_ROBIN')
   const leastRequest = new FieldReader(fieldOf(fields, 'leastRequestLbConfig'), 'least_request_lb_config')
-  const guard = ejection(passive, hosts.length)
+  const guard = ejection(passive, count || hosts.length)
   const budget = retryBudget(fields)
   return {
     ...(passive.outliers?.hasRetiredKey && { assumed: ['errorsInRow'] }),
-    weights: discovered
-      ? []
-      : hosts.map((host) => host.integer('loadBalancingWeight', 1) ?? host.fallback('loadBalancingWeight', 1)),
+    weights: Array.from({ length: count }, (_, index) => {
+      const host = hosts[index]
+      return host ? (host.integer('loadBalancingWeight', 1) ?? host.fallback('loadBalancingWeight', 1)) : 1
+    }),
     settings: {
       balance: policies.get(policy),
       choices: leastRequest.integer('choiceCount', 2) ?? leastRequest.fallback('choiceCount', 2),

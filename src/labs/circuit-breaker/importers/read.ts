@@ -2,10 +2,17 @@ import { formatSetting } from '../../../base/units.ts'
 import type { Params, ParamValues } from '../../../contract/param.ts'
 import type { ImportResult } from '../../../contract/tools.ts'
 import { findBreakers, type ImportedBreaker } from '../../../formats/config/breakers.ts'
-import { type Cluster, describeEjectionLimit, mapClusters, readEjection } from '../../../formats/config/cluster.ts'
+import {
+  type Cluster,
+  countHosts,
+  describeEjectionLimit,
+  mapClusters,
+  readEjection,
+} from '../../../formats/config/cluster.ts'
 import { hasUnreadableValue, noticeIf, type ReadFailure } from '../../../formats/config/config.ts'
 import { findPolly7Breakers, type Polly7Breaker } from '../../../formats/config/polly7.ts'
 import { importFirst, type MappedEntry } from '../../../formats/config/settings.ts'
+import { blockIf } from '../../../formats/syntax/notice.ts'
 import { params } from '../params/index.ts'
 
 type Result = MappedEntry<typeof params>
@@ -122,6 +129,7 @@ function ofCluster(cluster: Cluster): readonly (Result | ReadFailure)[] {
     fallback: false,
     // With `always_eject_one_host`, the percentage never stops the first ejection.
     mostEjected: outliers.alwaysOne ? 1 : mostEjected,
+    clusterHosts: mostEjected < 1 && !outliers.alwaysOne ? countHosts(cluster) : undefined,
   }
   const notices = [
     ...describeEjectionLimit(outliers),
@@ -131,6 +139,12 @@ function ofCluster(cluster: Cluster): readonly (Result | ReadFailure)[] {
       'reopens the breaker.',
     ...noticeIf(grows, 'Envoy’s ejection time grows linearly. In this lab, the recovery timeout doubles.'),
     ...noticeIf(byRate && errorsInRow, `Ignored: ejection after ${errorsInRow} consecutive errors.`),
+    ...blockIf(
+      !byRate && outliers.localErrorsInRow !== errorsInRow,
+      ['failuresToOpen'],
+      `The errors are split: ${errorsInRow} error responses in a row eject a host, but connection failures ` +
+        `${outliers.localErrorsInRow > 0 ? `take ${outliers.localErrorsInRow}` : 'never do'}. This lab has one threshold.`,
+    ),
     ...noticeIf(failures && !byRate, 'Ignored: ejection by failure percentage.'),
     ...noticeIf(
       panicThreshold !== (cluster.system === 'envoy' ? 0.5 : 0),

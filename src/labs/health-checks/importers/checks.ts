@@ -1,5 +1,11 @@
 import type { ImportResult } from '../../../contract/tools.ts'
-import { type Cluster, describeEjectionLimit, mapClusters, readEjection } from '../../../formats/config/cluster.ts'
+import {
+  type Cluster,
+  countHosts,
+  describeEjectionLimit,
+  mapClusters,
+  readEjection,
+} from '../../../formats/config/cluster.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { activeCheckOf, findHealthGroups, type HealthGroup, type HealthGroups } from '../../../formats/config/health.ts'
 import { importFirst, type MappedEntry } from '../../../formats/config/settings.ts'
@@ -22,6 +28,7 @@ function ofCluster(cluster: Cluster): readonly Result[] {
       lbRise: check.rise,
       lbFall: check.fall,
     }),
+    replicas: countHosts(cluster),
     panicThreshold,
     outliers: Boolean(outliers?.errorsInRow),
     outlierErrors: outliers?.errorsInRow || undefined,
