@@ -36,8 +36,8 @@ const TEST_RUNS_BY_CHANCE = 32
 /** The search tries every third value, from mild to severe. A bisection could skip a mild value that fails. */
 const STRIDE = 3
 /**
- * How many control runs to play if some value has passed. Few suffice, since that pass already suggests a healthy
- * system.
+ * How many control runs (test runs without the fault) to play if some value has passed. Few suffice, since that pass
+ * already suggests a healthy system.
  */
 const CONTROLS = 2
 /**
@@ -133,7 +133,10 @@ function* findExactCount(input: SearchInput, found: Values, allowance: Allowance
   }
 }
 
-/** Returns the harshest value, no harsher than `held`, that keeps to the breaking point's limits and timing margin. */
+/**
+ * Returns the harshest value that may be reported as safe. It is no harsher than `held`, which passed the test runs,
+ * and respects the breaking point's `maxHeld`, `minHeld` and `timingMargin`.
+ */
 function* findSafeValue(
   input: SearchInput,
   values: readonly number[],
@@ -152,7 +155,9 @@ function* findSafeValue(
   return undefined
 }
 
-/** Replaces the passing value with a milder one, if it is not safe. The failing value stays. */
+/**
+ * Replaces a result's passing value with a milder one, if it passed the test runs but is not safe in the real program.
+ */
 function* capHeld(input: SearchInput, values: readonly number[], found: Values, allowance: Allowance): Work<Values> {
   if (!found.holds) return found
   const safe = yield* findSafeValue(input, values, found.holds.value, allowance)
@@ -181,7 +186,7 @@ function* findCauses(input: SearchInput, { breaks, holds }: Values, allowance: A
     try {
       return (yield* playTestRun(lab, planTestRun(lab, point, changed, value, testRun), allowance)).outcome
     } catch (error) {
-      // If the changed setting makes the run too long, the result stands.
+      // If a test run with the changed setting is too long to finish, it does not count as changing the result.
       if (error instanceof UnfinishedTestRunError) return 'unclear'
       throw error
     }
