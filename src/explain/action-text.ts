@@ -166,7 +166,7 @@ function listClauses(
     // A move past the slider's starting value begins a change in the other direction, but also ends this one.
     const crossing = episodes.find(({ acts, kind }) => kind === 'setting' && acts[0] === episode.back.at(-1))
     const isWhole = crossing && uses.at(-1) === episode.acts.at(-2)
-    // A later change says where it began, because the slider has returned in between.
+    // For every change after the first, state the starting value, because the slider has moved back in between.
     const clauses = tellEpisode(
       index === 0 ? source : { ...source, omitsStart: false },
       episode,

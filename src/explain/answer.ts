@@ -35,7 +35,9 @@ const OTHER_SEEDS = 2
 const SMALL_GAIN = 0.1
 /** A setting or mechanism is decisive if restoring it leaves less than this fraction of the harm. */
 const MAX_REMAINING_HARM = 0.5
-/** A total that differs from the story's by more than this fraction is quoted with the time up to which it counts. */
+/**
+ * A compared total is quoted with its end time if it differs by more than this fraction from the total played so far.
+ */
 const CLEAR_DIFFERENCE = 0.1
 /** The precision of the search for the mechanism's first intervention, as a fraction of the incident's length. */
 const SEARCH_STEP = 1 / 500
@@ -264,7 +266,7 @@ function* differsFromPlayed(pair: Candidate, playedTo: Millis): Replays<boolean>
   })
 }
 
-/** Returns the pair with clauses that name overdue work, for each total that ends with some in either run. */
+/** Rewords the totals of a comparison to mention overdue work, wherever either run ends with some. */
 function nameOverdue(pair: Candidate): Candidate {
   const { outcomes, resolved } = pair
   const gains = Object.entries(getComparisonSpec(resolved.lab).gains).map(([key, figure]) => {
@@ -294,7 +296,7 @@ export function* findAnswer(catalogLab: AnyLab, declared: LabComparison, inciden
   const isEarly = kind === 'noGain' && period.end === 'open' && sinceAction < EARLY * playSpeedOf(catalogLab)
   const needsEnd = yield* differsFromPlayed(pair, incident.to)
   const extent = isEarly ? ' Play on.' : needsEnd ? ` This counts up to ${formatEventTime(period.to)}.` : ''
-  // "With retries, …" would otherwise read as the user's own run.
+  // Say that the user's run lacks the mechanism, or "With retries, …" would read as a description of that run.
   const isOfRestored = resolved.other.kind === 'restored' && pair.verdict.subject === 'other'
   const advice = `${isOfRestored ? ` Your run lacks ${resolved.name}.` : ''}${extent}`
   const { verdict } = judgeComparison(nameOverdue(pair), pair, { fits: (each) => fitsBeat(each + advice) })

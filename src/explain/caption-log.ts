@@ -30,8 +30,8 @@ export interface FigureSample {
 }
 
 /**
- * Records how a run's caption and totals change over time. Incidents are found from this log, so a caption is computed
- * from the live run and cannot read an incident's record.
+ * Records how a run's caption and totals change over time. Incidents are derived from this log, so a caption must be
+ * computed from the live run and cannot depend on an incident.
  */
 export class CaptionLog {
   readonly #lab: AnyLab

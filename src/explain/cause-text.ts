@@ -36,9 +36,10 @@ function tellContributor(source: CauseSource, named: readonly ControlUses[], { c
 }
 
 /**
- * Subtracts the unserved requests that even a healthy run has in flight: 24 against the replay's 2 are reported as 22.
- * The replay can have more in flight than the run, so the result is never less than the additional failures.
- * If requests failed in the replay too, both totals stay, or the amount would be less than the run's own failures.
+ * Subtracts the unserved requests that even a healthy run has in flight: if the run has 24 and its replay without the
+ * action has 2, it reports 22. The replay can have more in flight than the run, so the result is never less than the
+ * additional failures. If requests failed in the replay too, both totals stay, or the amount would be less than the
+ * run's own failures.
  */
 const subtractBaseline = (harm: Harm): Harm =>
   harm.figure.pendingText && !harm.isBetter && !harm.contributor && !harm.inFailures?.other
@@ -82,8 +83,8 @@ function tellConfirmedCauses(
 }
 
 /**
- * Words the main cause and a second one: `Also, you pressed “Fail a zone”, which does harm even by itself.`
- * If the second added nothing to this run's harm, it only “would do harm by itself”.
+ * Describes the main cause and a second one: `Also, you pressed “Fail a zone”, which does harm even by itself.` If the
+ * second added nothing to this run's harm, it only “would do harm by itself”.
  */
 function tellBothCauses(source: CauseSource, causes: ConfirmedCauses & SecondCause): ToldActions {
   const { added, controls, harm, isAlone, uses } = causes
@@ -94,12 +95,14 @@ function tellBothCauses(source: CauseSource, causes: ConfirmedCauses & SecondCau
   // Quote no amount for a run with only this action, because the user cannot open that run to check it.
   const effect = causes.isRedundant ? 'would do harm by itself' : `does harm${harmful ? ' even by itself' : ''}`
   const second = isAlone ? `${tell(source, [uses])}, which ${effect}.` : `${tell(source, [uses], [added])}.`
-  // The main sentence introduces its negligible actions with “also”.
+  // Avoid a second “also”: the main sentence already uses it to introduce any negligible actions.
   const link = causes.negligibleControls?.length ? 'Separately' : 'Also'
   return { harmful, second: harmful ? introduce(precedes(uses, controls) ? 'Earlier' : link, second) : second }
 }
 
-/** Words the faults or changes that a fix took back, which no replay blames if the fix came before their harm. */
+/**
+ * Describes the faults or changes that the user's fix reversed. No replay blames them if the fix came before any harm.
+ */
 function tellTakenBack(source: CauseSource, [fix = -1]: ControlUses): string | undefined {
   const begun = source.episodes
     .filter(({ back }) => back.includes(fix))
@@ -127,7 +130,7 @@ export function tellCauses(source: CauseSource, causes: Causes, hadHarm: boolean
   const helpful = `${tell({ ...source, episodes }, [causes.uses], causes.differences, 'that helped:')}.`
   // Give the time instead of “later”, because the previous sentence can be about the present.
   const times = causes.uses.map((use) => source.history.acts[use]!.at)
-  // The sentence gives a slider's final value, which a move of several steps reaches only after its first instant.
+  // The sentence gives a slider's final value, so say "Starting at" if the slider took several steps to reach it.
   const at = times.at(-1)! > times[0]! ? 'Starting at' : 'At'
   return { harmful, helpful: harmful ? introduce(`${at} ${formatEventTime(times[0]!)}`, helpful) : helpful }
 }

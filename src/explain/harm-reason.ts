@@ -28,9 +28,9 @@ function findFastestHarm(
 }
 
 /**
- * Gives the reason for harm that is over: `During the incident: An outlier added 30% to one reading.` It prefers a
- * cause that blames one of the responsible actions to the mechanism's rule. If the actions are too old to replay, those
- * in force when the harm rose fastest stand in for them.
+ * Gives the reason for harm that is over: `During the incident: An outlier added 30% to one reading.` A cause that
+ * points to one of the responsible actions is preferred over the mechanism's rule. If the actions are too old to
+ * replay, those that applied when the harm rose fastest count as responsible.
  */
 export function* tellHarmReason(
   recorded: RecordedRun,
@@ -39,7 +39,7 @@ export function* tellHarmReason(
 ): Generator<number, string | undefined> {
   const { controls, kind, negligibleControls = [] } = investigation.causes
   const tested = controls.flat().filter((act) => !negligibleControls.flat().includes(act))
-  // The most important harm, even if a lesser one is still rising.
+  // Explain the most important kind of harm, even if a lesser one is still rising.
   const worst = kind === 'tooFarBack' ? findFastest(incident?.harm?.risen[0]?.rises ?? [])?.position : undefined
   const position = tested.length > 0 ? findFastestHarm(recorded, investigation, tested) : worst
   if (!position) return undefined

@@ -6,7 +6,10 @@ import { countActs, listEpisodesUpTo } from './act-history.ts'
 import { selectInForce } from './incident/chapters.ts'
 import type { Inspected } from './replays.ts'
 
-/** Returns their timeline labels in quotes, such as `“Backend down”`. A slider has its value at that position. */
+/**
+ * Lists the faults and load changes that apply at a position by their timeline labels, such as `“Backend down”`. A
+ * slider's label has its value at that position.
+ */
 export function nameInForce(
   { history, lab }: Pick<Inspected, 'history' | 'lab'>,
   { event, time }: Position,

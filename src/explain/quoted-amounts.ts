@@ -24,9 +24,9 @@ export const countOnlyFailures = (causes: Causes): Causes =>
   mapAmounts(causes, (amount) => ({ ...amount, ...amount.inFailures }))
 
 /**
- * Shortens `62 reads failed or were overdue` to `62 reads failed` if nothing is overdue now. A replay that did worse
- * may still have overdue work, so a comparison with one keeps the full clause. While work is overdue, a clause
- * that omits it is replaced by `overdueText`.
+ * Adapts the wording of amounts to whether any work is overdue now. If none is, `62 reads failed or were overdue`
+ * becomes `62 reads failed`, unless it is compared with a replay that did worse and may still have overdue work. If
+ * some is, a clause that does not mention it is replaced by `overdueText`.
  */
 export const wordOverdue = ({ run: { simulation } }: RecordedRun, causes: Causes): Causes =>
   mapAmounts(causes, (amount) => {

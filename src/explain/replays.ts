@@ -59,8 +59,8 @@ export interface Replays {
 /** The events and actions of the original run that a replay with one change covers. */
 interface ReplayRange {
   /**
-   * The number of the event after which the replay diverges. If it is 0, the replay restarts with `Removal.held`
-   * settings.
+   * The number of the event after which the replay diverges from the run. At 0, the replay restarts from the beginning,
+   * with the settings in `Removal.held`.
    */
   readonly branch: number
   /** Actions after this position are left out. */

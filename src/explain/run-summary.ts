@@ -79,7 +79,7 @@ function describeHarm({ lab, log }: SummarySource, { risen }: HarmCourse, from: 
     const figure = own.failures ?? own
     const { margin = 1 } = figure
     const [earlier = 0, value = 0] = [before, last].map((reading) => reading?.values[log.figures.indexOf(figure)])
-    // A total that includes overdue work can fall again.
+    // The rise can be negative, because a total that includes overdue work can fall again.
     const rise = (value - earlier) / margin
     return rise >= 1 ? { figure, rise, value, hasEarlierHarm: earlier >= margin } : []
   })

@@ -11,7 +11,10 @@ import type { HarmPeriod } from './incident/harm.ts'
 
 /** One line of a run's summary, which the CLI prints and the API returns as `moments`. */
 export interface SummaryLine {
-  /** An `event` and an `outcome` are a story's beats. `harm` marks where a total, such as failures, began to rise. */
+  /**
+   * `event` and `outcome` are narrated as in the walkthrough. `harm` marks where a total, such as failures, began to
+   * rise.
+   */
   readonly kind: 'action' | 'harm' | 'event' | 'outcome' | 'violation' | 'recovery'
   readonly position: Position
   readonly tone: Tone

@@ -62,11 +62,11 @@ function abridgeChapter(chapter: Chapter, { isCentral, isHarmless, isLast, isUnc
     return { ...chapter, beats, folded }
   }
   const unmerged = again ? fold([action, ...events, { ...outcome, text: appendFitting(outcome.text, again) }]) : chapter
-  // An action that quotes the state before the incident would repeat an unchanged outcome word for word.
+  // Do not merge the outcome into an action that already quotes it, which would repeat it word for word.
   if (!isLast && events.length === 0 && !action.text.includes(outcome.title)) {
     const line = joinWithOutcome(action, outcome, chapter.note, isHarmless)
-    // Do not merge if that would drop the action's explanation, or the action would seem to have caused any ongoing
-    // harm.
+    // Keep the action and its outcome apart if merging would drop the action's explanation, because the action would
+    // then seem to have caused any ongoing harm.
     const isExplained = ![action.title, `${action.title} ${chapter.note}`].includes(action.text)
     if (isExplained && !isCalm(outcome) && !line.text.startsWith(action.text)) return unmerged
     return fold([line], !isHarmless && !line.text.endsWith(outcome.text) && outcome.text)

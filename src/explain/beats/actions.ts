@@ -19,7 +19,9 @@ const VERBS = {
   other: { moved: 'set', moving: 'moving', went: 'changed', going: 'moving' },
 } as const
 
-/** Words a press that did nothing by its label, because the lab's words for it claim an effect. */
+/**
+ * Describes a button press that had no effect. It uses the button's label, because the lab's phrases claim an effect.
+ */
 export function wordIdlePress(source: ActionSource, index: number): ActionWording {
   const happened = `“${nameButton(source, index)}” was pressed, but had no effect`
   return { happened, done: happened, begun: happened, meaning: undefined, object: undefined }
@@ -93,11 +95,11 @@ function tellUnused({ history, lab }: ActionSource, setting: string, act: number
   return mode && 'It has no effect with the current settings.'
 }
 
-/** Names a fault that a drag ended by also changing another setting, as a burst's size replaces a flood. */
+/** Names a fault that moving a slider ended as a side effect, as setting a burst size replaces a flood. */
 function tellEnded({ history, lab }: ActionSource, episodes: readonly Episode[], action: Action): string | undefined {
   const ended = episodes.find(({ back, control, end, kind }) => {
     const sets = kind === 'button' && end !== undefined && lab.acts[control]?.sets
-    // A drag of the fault's own setting only resizes it.
+    // Moving the slider of the fault's own setting only resizes the fault.
     if (typeof sets !== 'object' || action.control in sets) return false
     return action.positions.some(({ event }) => event === history.events[back.at(-1) ?? -1])
   })

@@ -17,7 +17,10 @@ import type { Beat, Chapter, Story } from '../types.ts'
 import { fitsBeat, isCalm } from './action-beat.ts'
 
 const MAX_NOTED_SETTINGS = 6
-/** A chapter's heading has its drag's start and final value. After this much playback time, a note separates them. */
+/**
+ * The playback time beyond which a slider drag counts as slow. A heading pairs the drag's start time with its final
+ * value, so a slow drag needs a note that says when it reached that value.
+ */
 const SLOW_DRAG: Millis = 3000
 
 /** Says what came before an incident's first action: `The run had shown trouble even before any action.` */
@@ -29,8 +32,8 @@ export function tellEarlierUnhealthyPeriod({ opening, preceded }: IncidentFacts)
 }
 
 /**
- * Names what is in force at a position, apart from the episode being described (`told`), any earlier value of the same
- * slider, and presses that had no effect.
+ * Names the faults and load changes that apply at a position. It omits the one being described (`told`), any earlier
+ * value of the same slider, and presses that had no effect.
  */
 function listInForce(
   inspected: Inspected,
@@ -51,10 +54,10 @@ const describeInForce = (names: readonly string[]): string | undefined =>
   names.length > 0 ? `Still in force: ${names.join(', ')}.` : undefined
 
 /**
- * Returns a sentence such as `Still in force: “Backend down”.` for the start of each chapter of a walkthrough, and one
- * for its end. Each fault gets one such sentence, which lists all that apply there. The preferred places are a healthy
- * end, which would suggest that the fault is over, then the main chapter, where the reader begins, and then the repair
- * of another fault.
+ * Returns reminders such as `Still in force: “Backend down”.`: at most one for the start of each chapter of a
+ * walkthrough, and one for its end. Each fault gets one reminder, which lists all faults that apply there. The
+ * preferred place is a healthy ending, which would suggest that the fault is over, then the main chapter, where the
+ * reader begins, and then the repair of another fault.
  */
 export function tellInForce(
   inspected: Inspected,
@@ -73,8 +76,8 @@ export function tellInForce(
 }
 
 /**
- * Adds to each chapter's note what its times and totals could otherwise be taken to mean: when a slow drag ended, that
- * earlier actions still have effects, and that the most harmful action did its harm only later.
+ * Adds notes that keep a chapter's times and totals from being misread: when a slow slider drag ended, that earlier
+ * actions still have effects, and that the most harmful action did its harm only later.
  */
 export function addCaveats(inspected: Inspected, story: Story, { chapters }: IncidentFacts, harm?: HarmCourse): Story {
   const harmTimes = listHarmTimes(harm)

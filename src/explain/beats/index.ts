@@ -62,7 +62,7 @@ function tellChapter(
   const later = listLaterBeats(facts, chapter, inForce.at(-1))
   const [start] = action.positions
   const earlier = index === 0 ? tellEarlierUnhealthyPeriod(facts) : undefined
-  // The note also says what is in force, so that displaces the control's explanation only after a repair.
+  // The chapter's note already lists the ongoing faults, so they replace the control's explanation only after a repair.
   const isRepair = action.kind === 'repair'
   const first = tellAction(action, wording, later[0]!.position, [earlier, isRepair ? inForce[index] : undefined])
   return {

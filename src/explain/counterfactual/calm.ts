@@ -81,7 +81,9 @@ function findEnding(replays: ReplaySet, found: ConfirmedCauses): Causes {
   return isRecovery ? { ...found, kind: 'fix', uses: uses.slice(-1), differences: [] } : { ...found, kind: 'plain' }
 }
 
-/** Returns the setting that is blamed alone, and only for a cost that callers do not feel, such as more messages. */
+/**
+ * Returns the setting that is the only cause found, if its harm is a cost that callers do not feel, like more messages.
+ */
 function findCostlySetting(replays: ReplaySet, { controls, harm }: ConfirmedCauses): ControlUses | undefined {
   const [first = -1] = controls.flat()
   const isCost = harm?.figure.isInternal && controls.length === 1 && roleOf(replays, [first]) === 'other'

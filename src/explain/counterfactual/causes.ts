@@ -50,7 +50,10 @@ export interface SecondCause {
   readonly uses: ControlUses
   readonly added: Harm
   readonly isAlone: boolean
-  /** Whether this run has nearly as much of that harm without the control, so that only the replay shows its harm. */
+  /**
+   * Whether the run has nearly as much of this harm without the action, so that only a replay of it alone shows its
+   * harm.
+   */
   readonly isRedundant: boolean
 }
 

@@ -1,6 +1,6 @@
 // Plays a copy of the run ahead of the user's, to find where the guide should pause and what it should explain. It
-// finds actions and events as an incident's story does, but cannot use the incident's record, which ends at the user's
-// position and covers only one incident. The guide's steps can span several, and must not repeat each other's stops.
+// cannot use a recorded incident, which ends at the user's position. The guide's steps can also span several incidents,
+// and must not pause for the same event twice.
 import type { Millis } from '../../base/units.ts'
 import type { LabBeats } from '../../contract/beats.ts'
 import type { HintStep } from '../../contract/hint.ts'
@@ -210,7 +210,8 @@ function* planPress(ahead: LookAhead): Generator<void, StopPlan> {
 function listRecentActions(recorded: RecordedRun): readonly Action[] {
   const { history, lab, run } = recorded
   const oldest = run.simulation.now - MEMORY * playSpeedOf(lab)
-  // Pass no unhealthy periods: the guide waits until a slider is released, so a pause must not split the drag in two.
+  // Pass no unhealthy periods, so that hesitating during a slider drag does not split it into two actions. The guide
+  // waits until the slider is released.
   const actions = listActions(recorded, listEpisodes(lab, history), [])
   return actions.filter(({ lastAct }) => (history.acts[lastAct]?.at ?? 0) >= oldest)
 }

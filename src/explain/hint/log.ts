@@ -134,8 +134,9 @@ export class HintLog {
   }
 
   /**
-   * Creates the log's first entry. A step that restarts the run erases the earlier steps' results, so a run that starts
-   * with that step's setting counts the earlier steps as done, without measurements.
+   * Creates the first entry in the log of the guide's progress. A guide step that restarts the run erases the earlier
+   * steps' results, so a run that starts with that step's setting counts the earlier steps as done, without
+   * measurements.
    */
   #createOpening(): Entry {
     const { params } = this.#run

@@ -23,7 +23,7 @@ export interface Action {
   readonly lastAct: number
   /** How the slider moved. Undefined for a press. */
   readonly movement?: SettingMovement | undefined
-  /** The position in the run of the press, or of each value of the drag until it has its final value. */
+  /** The run's position at a button press, or at each value of a slider drag up to the final one. */
   readonly positions: readonly Position[]
   /** The fault or setting change that the action begins, continues or ends. */
   readonly episode: Episode

@@ -21,9 +21,10 @@ function continues({ beat }: RuleMatch, previous: RuleMatch | undefined, gap: Mi
 }
 
 /**
- * Selects the events to show in each chapter, in order of time: the first match of each rule, unless that was already
- * going on before the action. A rule marked as a detail appears in only one chapter. If there are too many, details are
- * dropped first, and then what an earlier chapter has told, so that an older fault cannot crowd out the action's own.
+ * Selects the events to narrate after each action (a chapter), in order of time: the first match of each narration
+ * rule, unless it was already matching before the action. A rule marked as a detail appears in only one chapter. If
+ * there are too many events, details are dropped first, and then those that an earlier chapter has told, so that an
+ * older fault cannot crowd out the action's own effects.
  */
 export function selectEvents(chapters: readonly (readonly RuleMatch[])[], gap: Millis): readonly (readonly Beat[])[] {
   const latest = new Map<number, RuleMatch>()

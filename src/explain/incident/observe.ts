@@ -124,7 +124,10 @@ export class RuleObserver {
     this.#applied.clear()
   }
 
-  /** Notes that the chapter's press did nothing, or its totals would seem to count from an earlier fault. */
+  /**
+   * Words the chapter's totals as "since this press". After a press without effect, the usual wording would seem to
+   * refer to an earlier fault.
+   */
   markIdle(): void {
     this.#chapter = { ...this.#chapter, period: 'since this press' }
   }

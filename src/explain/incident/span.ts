@@ -27,7 +27,7 @@ export interface IncidentSpan {
 const hasLastingFault = (episodes: readonly Episode[], time: Millis): boolean =>
   episodes.some(({ end = Infinity, isFault }) => isFault && end > time)
 
-/** Returns how many times longer than Play's a run's durations are, at the median. It is at least 1. */
+/** Returns the median ratio of a run's duration settings to those of the Play preset, or 1 if that is larger. */
 function measureSlowdown(lab: AnyLab, params: ParamValues): number {
   const usual = presetScenario(lab, PLAY).params
   const ratios = Object.keys(lab.params).flatMap((name) => {
