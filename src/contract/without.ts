@@ -81,6 +81,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
    * after a lost lock. A comparison reports it as a cost, but the Why panel and stories consider only the harm itself.
    */
   readonly isResponse?: true
+  /** Set if the count is mostly of unwanted traffic, such as a flood. Its size then makes no other harm negligible. */
+  readonly isOfAbuse?: true
   /**
    * Set if the metric counts attempts, including failed ones. More attempts are no gain, so Compare settings ignores
    * it.

@@ -169,6 +169,13 @@ describe('the main chapter', () => {
     const others = new Map(Object.entries({ a: { x: 0, y: 432 }, b: { x: 11, y: 0 } }))
     expect(Object.fromEntries(selectSavings(figures, { x: 11, y: 432 }, others))).toEqual(savings)
   })
+
+  test('is not judged by the size of a rejected flood', () => {
+    const figure = { label: '', text: '', read: () => 0 }
+    const figures = [['x', figure] as const, ['y', { ...figure, isOfAbuse: true }] as const]
+    const others = new Map(Object.entries({ a: { x: 0, y: 432 }, b: { x: 11, y: 0 } }))
+    expect(Object.fromEntries(selectSavings(figures, { x: 11, y: 432 }, others))).toEqual({ a: 11 })
+  })
 })
 
 test('a name stays in only the first list that has it, in the given order', () =>

@@ -40,6 +40,7 @@ export const without = defineWithout<typeof params, GatewayWorld>({
       label: 'Rate-limited requests',
       text: '{n} {request was|requests were} rate limited',
       read: ({ counts }) => counts.responses.limited,
+      isOfAbuse: true,
     },
     retries: {
       label: 'Retries',
