@@ -78,7 +78,7 @@ function findConsulAgents({ documents, text }: Config): readonly Fields[] {
   const files = /\b(raft_multiplier|bootstrap_expect)\b/.test(text)
     ? findObjectsWith(documents, 'performance', 'bootstrapExpect').filter((fields) => !isNomadServer(fields))
     : []
-  // Nomad has the same flag.
+  // Check that the command is Consul's, because Nomad also has `-bootstrap-expect`.
   const isConsul = /consul/i.test(text) && !/\bnomad agent\b/.test(text)
   const [, bootstrapExpect] = (isConsul && BOOTSTRAP_FLAG.exec(removeComments(text))) || []
   if (bootstrapExpect === undefined) return files

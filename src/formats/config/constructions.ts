@@ -35,7 +35,7 @@ export const findInstances = (
 
 /**
  * Returns a reader for a constructor's options object. If the object is known only at run time, `example` lists the
- * options that it could set, each with a value that is valid also when doubled.
+ * options that it could set. The import tries each example value and its double, so both must be valid.
  */
 export function readOptions(
   construction: Construction,

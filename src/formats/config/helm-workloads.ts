@@ -21,13 +21,16 @@ export const isSwitchedOn = (part: unknown): part is Fields =>
 export const isEmpty = (value: unknown): boolean =>
   value === '' || (typeof value === 'object' && Object.keys(value ?? {}).length === 0)
 
-/** Returns the first of these keys that a section sets, by itself or under `deployment`. */
+/** Returns the value of the first of these keys that a section of Helm values sets, directly or under `deployment`. */
 export const findValue = (values: Fields, ...keys: readonly string[]): unknown =>
   [values['deployment'], values]
     .flatMap((holder) => keys.map((key) => (isFields(holder) ? holder[key] : undefined)))
     .find((value) => value !== undefined && !isEmpty(value))
 
-/** Lists the enabled sections that have a key which charts give a workload, and which no manifest has. */
+/**
+ * Lists the enabled sections of Helm values that describe a workload. They are recognised by a key that no manifest
+ * has, such as `replicaCount`.
+ */
 export const listHelmSections = (objects: readonly Fields[]): readonly HelmSection[] =>
   objects
     .filter((object) => object['kind'] === undefined || object['apiVersion'] === undefined)
@@ -42,7 +45,7 @@ export const listHelmSections = (objects: readonly Fields[]): readonly HelmSecti
 export const autoscalingOf = (values: Fields): Fields | undefined =>
   [findValue(values, 'autoscaling', 'hpa')].find(isSwitchedOn)
 
-/** Returns the pod template that a section describes. What it leaves to its chart is missing. */
+/** Builds the pod template that a section of Helm values describes. Fields that the chart decides are absent. */
 export function renderPodTemplate(values: Fields): Fields {
   const probes = PROBES.map((key) => {
     const custom = `custom${key.charAt(0).toUpperCase()}${key.slice(1)}`

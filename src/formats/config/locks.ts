@@ -85,9 +85,12 @@ function election(
 const ELECTION = 'leader election'
 const GO_FIELDS = /^(LeaseDuration|RenewDeadline|RetryPeriod|\w*ReleaseOnCancel|LeaderElection|Coordinated)$/
 
-/** A timer without a unit is in seconds below this number, and in milliseconds up to a thousand times as much. */
+/** Timers without a unit are read as seconds if all are below this, or as milliseconds if below 1000 times this. */
 const MAX_PLAIN_SECONDS = 1000
-/** Between these, either unit is plausible. No lease is as short as 300 ms, or as long as 5,000 s. */
+/**
+ * The range in which a timer without a unit could be seconds or milliseconds. No lease is as short as 300 ms, or as
+ * long as 5,000 s.
+ */
 const AMBIGUOUS_TIMERS = { from: 300, to: 5000 }
 
 /**
@@ -135,7 +138,7 @@ const TIMER_LOOKALIKES = {
   retryPeriod: /^(leader\w*|lease)?retry(duration|interval|period|time)/i,
 }
 
-/** Reads an election from fields. A timer that they seem to set under another name does not get its default. */
+/** Reads leader election settings. A timer that seems to be set under an unknown name does not get its default. */
 function electionOf(fields: Fields, names: Named, notices: readonly Notice[] = []): ImportedLock | ReadFailure {
   const keys = Object.keys(fields).map(camelCase)
   const source = new FieldReader(fields, 'leaderElection')

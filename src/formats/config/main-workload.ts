@@ -1,4 +1,4 @@
-// Chooses the workload that every lab reads from a file with several, so that one list of results is about one of them.
+// Chooses the main Kubernetes workload in a file with several, so that the results of all labs are about the same one.
 import type { ImportedWorkload } from '../../contract/tools.ts'
 import type { Fields } from '../syntax/fields.ts'
 import { fieldOf, itemsOf, scalarText } from '../syntax/source.ts'

@@ -53,7 +53,7 @@ const ANNOTATION = 'nginx.ingress.kubernetes.io/'
 /** The default of `proxy-next-upstream-tries` in ingress-nginx. NGINX itself has no limit. */
 const INGRESS_TRIES = 3
 
-/** ingress-nginx parses its timeouts as integers, and keeps its default if that fails. */
+/** Whether a timeout annotation has a unit. ingress-nginx accepts only an integer, and otherwise keeps its default. */
 const hasUnit = ([key, value]: readonly [string, unknown]): boolean =>
   /^proxy-(read|next-upstream)-timeout$/.test(key) && /^\d+(ms|[smhd])$/.test(scalarText(value) ?? '')
 

@@ -37,7 +37,7 @@ export const getsResponses = ({ text }: SourceCode): boolean =>
 const NAME = '(?:Retry|Hedging|Fallback|CircuitBreaker)'
 /** Matches a strategy's name in `AddRetry` or `RetryStrategyOptions`. */
 const STRATEGY = new RegExp(`(?<=\\bAdd)${NAME}\\b|${NAME}(?=StrategyOptions)`, 'g')
-/** How far before a property the start of its object initializer is searched for. */
+/** How many characters to search backwards from a C# property for the start of its object initializer. */
 const MAX_INITIALIZER = 4000
 const MAX_PREDICATES = 200
 
@@ -56,7 +56,10 @@ function findStrategy(text: string, offset: number): string | undefined {
 
 const EVERY_EXCEPTION = /^new PredicateBuilder(?:<\w+>)?\(\)\s*\.Handle<(?:System\.)?Exception>\(\)\s*[,;}]/
 
-/** Classifies the breaker's `ShouldHandle`. One whose strategy is unknown counts as the breaker's. */
+/**
+ * Classifies the breaker's `ShouldHandle` predicate. A predicate whose strategy is unknown is taken to be the
+ * breaker's.
+ */
 export function findBreakerPredicate({ text }: SourceCode): 'default' | 'everyException' | 'code' {
   const all = [...text.matchAll(/\bShouldHandle\s*=\s*/g)]
   if (all.length > MAX_PREDICATES) return 'code'

@@ -51,7 +51,7 @@ export class ImportedSettings<P extends Params> {
     this.notices.push(noticeText(notice))
   }
 
-  /** Adds a notice that withholds the results which one of `settings` could decide. */
+  /** Adds a notice, and withholds every result that one of `settings` could decide. */
   block(settings: readonly (keyof P & string)[], text: string): void {
     this.notices.push(...blockIf(true, settings, text))
   }

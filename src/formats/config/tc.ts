@@ -93,7 +93,9 @@ function handleOf(word = ''): string {
 export const qdiscOf = (id: string): string => id.replace(/:.*/, ':0')
 export const minorOf = (id: string): number => Number.parseInt(id.replace(/.*:/, ''), 16)
 
-/** Sample rates, sizes, times and counts to try in place of an unreadable value. Each option accepts at least two. */
+/**
+ * Sample rates, sizes, times and counts to try in place of an unreadable value. Each `tc` option accepts at least two.
+ */
 const SAMPLES = ['2mbit', '20mbit', '20kb', '40kb', '20ms', '40ms', '2', '200']
 
 function nodeOf(line: number, object: string, words: string[], shown: boolean): TcNode {

@@ -9,7 +9,8 @@ export function parseIsoTime(text: string): number {
   if (found === undefined) return NaN
   // biome-ignore lint/style/noRestrictedGlobals: it reads no clock, and every engine parses this one format alike
   const inZone = (zone: string): Date => new Date(`${date}T${clock}${zone}`)
-  // `Date` keeps only milliseconds, and V8 carries 30 February over into March.
+  // Add the seconds separately, because `Date` keeps only milliseconds. Check the day, because V8 turns 30 February
+  // into a date in March.
   const second = Number(seconds.replace(',', '.'))
   return inZone('Z').getUTCDate() === Number(day) && second < 61
     ? inZone(`${hours}:${minutes}`).getTime() / 1000 + second

@@ -1,4 +1,5 @@
-// The messages of `JSON.parse` differ between browsers, and Safari's have no position.
+// Locates JSON syntax errors with a separate parser, because the messages of `JSON.parse` differ between browsers, and
+// Safari's have no position.
 import { printParseErrorCode, visit } from 'jsonc-parser'
 import { lineAt } from './line-number.ts'
 

@@ -7,23 +7,26 @@ import { applySplice, findChild, isItem, lineStart, type OutlineNode } from './o
 import { cleanPastedText } from './pasted.ts'
 import { SPRING_ROOT_KEY } from './properties.ts'
 
-/** Patterns match keys in lower case and without `-` or `_`. A path joins them with dots, and `[]` is a list item. */
+/**
+ * A rule for where some keys belong. Its patterns match keys in lower case and without `-` or `_`. A path joins keys
+ * with dots, and `[]` is a list item.
+ */
 interface Placement {
   readonly keys: RegExp
   /** The paths below which the program reads these keys. */
   readonly parent: RegExp
-  /** That place, for the notice. */
+  /** Names the right place for these keys, for the notice. */
   readonly place: string
-  /** If the keys have other meanings too, the paths below which they have this one. */
+  /** For keys that have other meanings too: the rule applies only below these paths. */
   readonly within?: RegExp
-  /** If the keys have other meanings too, a key that they have below them with this one. */
+  /** For keys that have other meanings too: the rule applies only if they have a child key that matches this. */
   readonly child?: RegExp
 }
 
 interface Program {
   /** Starts the notice's statement: "Spring Boot ignores". */
   readonly ignores: string
-  /** Matches a document's `kind`. A program without it reads the documents that have no `kind`. */
+  /** Matches a document's `kind`. If it is omitted, the program reads the documents that have no `kind`. */
   readonly kind?: RegExp
   /** A key that the document must have somewhere. Without it, the text is a snippet whose parent keys are unknown. */
   readonly marker: RegExp
@@ -40,7 +43,10 @@ const inInstance = (modules: string, keys: RegExp): Placement => ({
   within: /(^|\.)resilience4j(\.|$)|^((circuitbreaker|timelimiter|retry|ratelimiter|bulkhead)\.)?instances\./,
 })
 
-/** A placement directly below a path that is written as in the file, such as `spec.http[]`, or one that ends so. */
+/**
+ * Creates the rule that `keys` belong directly below a path that ends in `place`, such as `spec.http[]`, or in
+ * `others`.
+ */
 const below = (place: string, keys: RegExp, ...others: readonly string[]): Placement => {
   const paths = [place, ...others].map((path) =>
     path
@@ -131,13 +137,13 @@ const PROGRAMS: readonly Program[] = [
 ]
 
 const ANNOTATION = 'nginx.ingress.kubernetes.io/'
-/** The keys below these are the user's own names, or are written by Kubernetes. */
+/** Keys whose children are not checked, because those are the user's own names or are written by Kubernetes. */
 const FREE_FORM = /^(metadata|status|\w*labels|\w*selector|\w*headers|match|queryparams|volumeattributes|options)$/
 const NOTICE_LIMIT: NoticeLimit = {
   max: 5,
   describeOmitted: (count) => `Keys in the wrong place that are not listed: ${count}.`,
 }
-/** Bounds the time of a second parse, with positions. */
+/** The longest text to check, in characters, because the check parses it a second time to get positions. */
 const MAX_LENGTH = 200_000
 
 const normalize = (key: string): string =>
@@ -199,7 +205,9 @@ function findInDocument(root: OutlineNode): readonly Misplaced[] {
   return [...programs.flatMap((program) => findBelow(root, [], program)), ...findMisplacedAnnotation(root, kind)]
 }
 
-/** The parts of a dotted key have no position of their own. */
+/**
+ * Returns a key's offset in the text. The leading parts of a dotted key have none, so they use that of the last part.
+ */
 const offsetOf = ({ children: [first], keyAt }: OutlineNode): number => keyAt ?? (first ? offsetOf(first) : 0)
 
 /** Deletes keys from a text. Their lines stay, so that the others keep their numbers. */

@@ -45,7 +45,7 @@ export function parseNginxBlocks(text: string): readonly NginxBlock[] {
       continue
     }
     if (word !== '{' && word !== '}' && word !== ';') {
-      // An included path stays as it is written, so that it can be found in the text.
+      // Keep the quotes of an `include` path, so that it can later be found in the text exactly as written.
       words.push(/^(["']).*\1$/s.test(word) && words[0] !== 'include' ? word.slice(1, -1) : word)
       continue
     }
@@ -167,8 +167,8 @@ export class NginxScope {
     if (owner.name.startsWith('upstream ')) directives.push('server included')
     const isOutsideHttp = !owner.parent && nearer.some(({ name }) => name === 'http')
     if (STANDARD_INCLUDE.test(path) || isOutsideHttp || directives.length === 0) return text
-    // A sample replaces the include's path: it completes the `include` with a harmless file, and then adds one
-    // directive.
+    // Each sample replaces the include's path with a harmless file followed by one directive, to test what the missing
+    // file could change.
     return unreadableValue({ problem, written: path, samples: directives.map((each) => `mime.types; ${each}`) }, text)
   }
 

@@ -26,8 +26,8 @@ export const unreadableValue = (value: UnreadValue, text = `${value.problem} and
 })
 
 /**
- * Returns a notice about something in a file that the lab cannot follow, if `reason` is truthy. Results that one of the
- * lab's `settings` could decide are withheld until the user gives it.
+ * Returns a notice about something in a file that the lab cannot simulate, if `reason` is truthy. Results that one of
+ * the lab's `settings` could decide are withheld until the user supplies that setting.
  */
 export function blockIf(reason: unknown, settings: readonly string[], text: string): readonly Notice[] {
   if (!reason) return []
@@ -44,7 +44,7 @@ export const noticeText = (notice: Notice): string => (typeof notice === 'string
 /** Converts notices to the sentences that the page, the CLI and the API show. */
 export const noticeTexts = (notices: readonly Notice[]): readonly string[] => notices.map(noticeText)
 
-/** Converts notices to those of an import's result, which also lists the values that could not be read. */
+/** Splits a reader's notices into the two fields of an import's result: their texts, and the unreadable values. */
 export function reportNotices(all: readonly Notice[]): {
   readonly notices: readonly string[]
   readonly unreadValues?: readonly UnreadValue[]

@@ -56,7 +56,10 @@ interface Completion {
   /** What was added: "resilience4j.circuitbreaker". */
   readonly parents: string
   readonly text: string
-  /** If a value was assumed, the same text with another one. The settings that differ between the two rest on it. */
+  /**
+   * If a value had to be assumed, the same text with a different value. Settings that differ between the two texts
+   * depend on the assumption.
+   */
   readonly variant?: string
 }
 
@@ -77,8 +80,9 @@ const openKey = (key: string, indent: string): string =>
   key.endsWith('[]') ? `${indent}${key.slice(0, -2)}:\n${indent}- name: app` : `${indent}${key}:`
 
 /**
- * Returns the field of `spec` without which a snippet cannot be read, and its value. An autoscaler is invalid without a
- * maximum, and the harm of `maxUnavailable: 1` depends on the replicas. The fewest that fit are the worst case.
+ * Returns the `spec` field that must be assumed to read a snippet, with its value. An autoscaler is invalid without
+ * `maxReplicas`. The harm of `maxUnavailable: 1` depends on `replicas`, so it assumes the worst case: the fewest that
+ * fit.
  */
 function findAssumedField(text: string, kind: Section['kind']): readonly [key: string, value: number] | undefined {
   if (kind === HPA && !/\bmaxReplicas:/.test(text)) return ['maxReplicas', ASSUMED_MAX_REPLICAS]

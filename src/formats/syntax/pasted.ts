@@ -2,7 +2,10 @@
 const CONFIGURING_COMMAND =
   /\\\s*$|[\s=]--?(?:election-timeout|heartbeat-interval|initial-cluster|bootstrap-expect|leader-elect)/
 
-/** Removes a first line with a shell prompt, such as `$ cat app.yaml`, or only the prompt if the command is the content. */
+/**
+ * Removes a first line with a shell prompt, such as `$ cat app.yaml`. If the command itself is the configuration, it
+ * removes only the prompt.
+ */
 function withoutPrompt(text: string): string {
   const [line, command = ''] = /^\s*\$ (.*)\r?\n?/.exec(text) ?? []
   if (line === undefined) return text

@@ -30,7 +30,7 @@ export interface RestoredSnippet {
   readonly context: string
   /** One sentence for each change. */
   readonly notices: readonly string[]
-  /** If a value was assumed, the same text with another one. */
+  /** If a value had to be assumed, the same text with a different value, to find the settings that depend on it. */
   readonly variant?: string | undefined
 }
 

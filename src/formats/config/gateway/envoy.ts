@@ -44,7 +44,8 @@ function ejection({ outliers, panicThreshold: panic }: Ejection, hosts: number):
   if (!outliers) return { settings: { guard: 'none' }, notices: [] }
   const { errorsInRow, baseEjection, mostEjected, alwaysOne } = outliers
   const isDefault = outliers.interval === 10_000 && outliers.longestEjection === 300_000 && outliers.jitter === 0
-  // An ejection ends only at the next interval. Longer ones overlap more often, and so can leave no backend.
+  // An ejection ends only at the next detection interval. Longer ejections overlap more often, and can leave no
+  // backend.
   const lastsLonger = outliers.interval > 10_000 || outliers.jitter > 0
   const canEjectAll = mostEjected === 1 || (alwaysOne && hosts === 1)
   return {

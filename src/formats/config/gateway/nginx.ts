@@ -52,7 +52,7 @@ function upstream(block: NginxBlock): GatewayPart {
     settings: {
       balance: balanceOf(scope),
       choices: 2,
-      // If every primary server is down, the backups get all requests.
+      // If every primary server is marked `down`, the backups get all requests, and so count as ordinary servers.
       backups: primaries.length > 0 ? backups.length : 0,
       ...(maxFails === 0 ? { guard: 'none' } : { guard: 'nginx', maxFails, failTimeout }),
       ...(isKnownToDiffer && { serversDiffer: true }),

@@ -37,7 +37,10 @@ const GO_RATE_SETTINGS = /^(Set(Limit|Burst)(At)?|(Allow|Reserve|Wait)N|Reserve)
 
 const BUCKET4J_REFILLS = 'refill(Greedy|Intervally)|Refill\\.(greedy|intervally)|Bandwidth\\.simple'
 
-/** Marks the cost of a call as unread if a call of one of the `methods` takes other than one token at this `index`. */
+/**
+ * Reports the cost per call as unreadable if one of the `methods` is passed a token count other than 1 as argument
+ * `index`.
+ */
 function reportCost(program: SourceCode, index: number, ...methods: readonly string[]): readonly Notice[] {
   return methods.flatMap((method) => {
     const tokens = program.calls(method).find((args) => args[index] && program.evaluate(args[index]) !== 1)?.[index]

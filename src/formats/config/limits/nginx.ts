@@ -97,7 +97,9 @@ function ingressLimits(scope: NginxScope): readonly (RateLimit | ReadFailure)[] 
   })
 }
 
-/** Reads the lowest `limit_conn` of a block and of its `heirs`, or ingress-nginx's `limit-connections`. */
+/**
+ * Reads the lowest `limit_conn` of a block and of its nested blocks (`heirs`), or ingress-nginx's `limit-connections`.
+ */
 function readConcurrency(scope: NginxScope, heirs: readonly NginxBlock[]): Pick<RateLimit, 'concurrency' | 'notices'> {
   const nested = heirs.flatMap(({ set }) => set.get('limit_conn') ?? [])
   const counts = [...new Set([...scope.lines('limit_conn'), ...scope.lines('limit_connections'), ...nested])].map(

@@ -32,7 +32,7 @@ export function renderDeployment(
   const type = typeof strategy === 'string' ? strategy : fieldOf(strategy, 'type')
   const update = fieldOf(strategy, 'rollingUpdate') ?? findValue(values, 'rollingUpdate')
   const kind = findValue(values, 'kind') ?? 'Deployment'
-  // Only a StatefulSet or a DaemonSet has these.
+  // Only a StatefulSet or a DaemonSet has `OnDelete`, `partition` or `podManagementPolicy`.
   const isOrdered = type === 'OnDelete' || fieldOf(update, 'partition') !== undefined || 'podManagementPolicy' in values
   if (isOrdered || kind !== 'Deployment') return undefined
   const hasStrategy = type === 'Recreate' || (update !== undefined && (type ?? 'RollingUpdate') === 'RollingUpdate')

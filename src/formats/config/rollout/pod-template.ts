@@ -112,7 +112,7 @@ export function readReadinessWait(template: unknown): Millis {
  */
 function readReadiness(main: unknown, containers: readonly unknown[]): ReleasePlan['readinessProbe'] {
   if (GATING_PROBES.some((probe) => isFields(fieldOf(main, probe)))) return 'present'
-  // A pasted preStop hook is given a container as its parent, which says nothing about the real one's probes.
+  // The import wraps a pasted preStop hook in a made-up container, which says nothing about the real one's probes.
   const keys = isFields(main) ? Object.keys(main) : []
   const isShown = keys.some((key) => key !== 'lifecycle' && (key !== 'name' || !keys.includes('lifecycle')))
   const mayBeProbed = containers

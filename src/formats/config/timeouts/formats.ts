@@ -356,8 +356,8 @@ function readResilience4j(documents: readonly unknown[], text: string): readonly
         retries: retry.defaultFor(attemptsKey, retryCount),
         ...backoff,
         budget: 'none',
-        // Import this only if it is stated: the default cancels the caller's future, which need not stop the backend's
-        // work.
+        // Import `cancelRunningFuture` only if it is stated: by default it cancels the caller's future, which need not
+        // stop the backend's work.
         ...(cancels !== undefined && { cancels }),
         notices: [
           ...limiter.finish(),

@@ -18,10 +18,10 @@ const extractConfig = (text: string): string => {
   return quoted.map((part) => part.trim()).find((part) => part.startsWith('{') && part.endsWith('}')) ?? lines
 }
 
-/** The shortest time that a breaking point allows for the recovery from an outage. */
+/** The shortest time that a breaking point's test gives a system to recover from an outage. */
 const RECOVERY_TIME: Millis = 60_000
 
-/** Marks the lab's breaker as unread if the file has one that can stay open for longer than a recovery may take. */
+/** Withholds the results that depend on a breaker, if the file has one that can stay open beyond `RECOVERY_TIME`. */
 function reportBreakers(config: Config): readonly Notice[] {
   const waits = [
     ...findBreakers(config).map(({ settings }) => settings.openWaitLongest ?? settings.openWait),
