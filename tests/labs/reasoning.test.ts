@@ -51,7 +51,9 @@ test('Why is about the rumor that the caption says has missed nodes', async () =
   const { caption, why } = [...listAnswers(lab, scenario)].find((each) => each.caption.kind === 'missed')!
   const { missedNodes, phase, rumorNumber } = caption.data!
   const rumor = Number(rumorNumber) - (phase === 'spreading' ? 1 : 0)
-  expect(why.reasoning!.join(' ')).toMatch(new RegExp(`^Rumor ${rumor}\\b.* reached ${missedNodes} node.*Message loss`))
+  expect(why.reasoning!.join(' ')).toMatch(
+    new RegExp(`^Rumor ${rumor}\\b.* unknown to ${missedNodes} node.*Message loss`),
+  )
 })
 
 test.each<readonly [string, string, ParamValues, readonly PlannedAct[], number, number]>([
@@ -67,7 +69,7 @@ test.each<readonly [string, string, ParamValues, readonly PlannedAct[], number, 
   ['oscillation', 'The cooldown gives', { cure: 'waits' }, [], 500, 1],
   [
     'split-brain',
-    'D blocked when writes filled',
+    'D is blocked until its disk has caught up',
     {},
     [
       { at: 2800, do: 'crash' },

@@ -153,7 +153,7 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipStatus> = {
       return {
         title: 'The crash is not known everywhere.',
         text:
-          `**${stats.undetected.length > 0 ? 'No' : 'Not every'} node** has detected yet ` +
+          `**${stats.undetected.length > 0 ? 'No' : 'Not every'} node** has confirmed yet ` +
           `that n${stats.undetected[0] ?? stats.unknown[0]} has stopped.${cause}`,
       }
     const view = `Node n${watcher} counts **${formatCount(seenAlive, 'nodes')} as alive**`

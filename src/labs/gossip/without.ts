@@ -10,9 +10,6 @@ const hasNextRumor = ({ rumorEvery, rumorRate }: GossipParams): boolean => rumor
 const listIncomplete = (world: GossipWorld): readonly RumorSpread[] =>
   [world, ...world.concurrent].filter(({ complete, number }) => number !== 0 && complete === NEVER)
 
-/** A rumor is due at every node after this long for each doubling of the cluster, whatever the settings. */
-const TIME_PER_DOUBLING: Millis = 1000
-
 /**
  * Lists the unfinished rumors that count as having missed nodes. A rumor that has died out counts at once, as in the
  * picture. During a partition it counts only from a fixed age, so that gossip and direct mail, which stop at different
@@ -21,7 +18,7 @@ const TIME_PER_DOUBLING: Millis = 1000
 function listOverdue(world: GossipWorld, values: GossipParams, now: Millis): readonly RumorSpread[] {
   const doublings = 32 - Math.clz32(values.nodes)
   const isDue = ({ began }: RumorSpread): boolean =>
-    !hasNextRumor(values) || now - began >= (doublings + 1) * TIME_PER_DOUBLING
+    !hasNextRumor(values) || now - began >= (doublings + 1) * world.timePerDoubling
   return listIncomplete(world).filter((spread) =>
     isOnItsWay(spread, values) ? isDue(spread) && areIndependent(values) : isDue(spread) || !world.replicas.partitioned,
   )

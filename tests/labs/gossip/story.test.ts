@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import type { GossipWorld } from '../../../src/labs/gossip/model/world.ts'
+import type { GossipParams } from '../../../src/labs/gossip/params/index.ts'
+import { without } from '../../../src/labs/gossip/without.ts'
 import { startRun } from '../../contract/running.ts'
 import { openLink, tellLink } from '../../explain/ask-beats.ts'
 
@@ -38,4 +40,14 @@ test('a wrong verdict after a heal is put down to the partition', async () => {
   expect(beats.find(({ title }) => title === 'A running node was declared dead.')!.text).toMatch(
     /^The partition silenced n7, and the heal did not stop its timeout/,
   )
+})
+
+test.each([
+  ['are on time in a run that begins with them', 'roundPeriod=5000&latency=2000&at=60000', false],
+  ['are overdue after a change to them', 'acts=1000:roundPeriod=5000&at=60000', true],
+])('rumors with long rounds %s', async (_, query, isOverdue) => {
+  const { lab, scenario, time } = await openLink(`#/gossip/play?${query}`)
+  const run = startRun(lab, scenario)
+  run.advance({ time, event: Infinity })
+  expect(without.gains['missed']!.read(run.world as GossipWorld, run.params as GossipParams, time) > 0).toBe(isOverdue)
 })

@@ -191,7 +191,7 @@ export const explanations = [
     const isStopRule = end === stop && values.forwards && !lostBy.partition && !world.replicas.partitioned
     return {
       causes: [...explainLostMessages(number, lostBy), isStopRule ? stopRule : undefined],
-      rule: `Rumor ${number} had not reached ${nodes(missedNodes)} when ${end}.`,
+      rule: `Rumor ${number} was still unknown to ${nodes(missedNodes)} when ${end}.`,
       present: hasHealed ? HEALED : undefined,
     }
   }),

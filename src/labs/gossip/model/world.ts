@@ -127,6 +127,11 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   outcomeCount: number
   /** The median time of those that reached every node without losing a message, or NaN. */
   medianTime: Millis
+  /**
+   * A rumor is due at every node after this long for each doubling of the cluster. It grows with the round period that
+   * the run began with, so that healthy rumors are on time, but those that a later change slows are not.
+   */
+  readonly timePerDoubling: Millis
   /** The round in which the rumor converged. */
   rounds: number
   /** Number of informed nodes that went down. `learnt` counts first deliveries. */
@@ -232,6 +237,7 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     outcomes: [],
     outcomeCount: 0,
     medianTime: NaN,
+    timePerDoubling: Math.max(1000, 2 * params.roundPeriod),
     hasOutcome: false,
     number: 0,
     source: 0,
