@@ -125,6 +125,13 @@ export function listNecessary(replays: ReplaySet, criterion: Criterion): readonl
   )
 }
 
+/** Whether the fault slider was raised and returned without any effect, behind a fault that still applies. */
+const wasMasked = (replays: ReplaySet, uses: ControlUses): boolean =>
+  roleOf(replays, uses) === 'faultSlider' &&
+  !isStillOn(replays, uses) &&
+  !hasActed(replays, uses) &&
+  replays.controls.some((other) => roleOf(replays, other) === 'fault' && isStillOn(replays, other))
+
 /**
  * Lists the controls that each cause most of the explained harm or event count alone, preferring those that have
  * changed one of the run's totals.
@@ -133,6 +140,7 @@ export function listSufficient(replays: ReplaySet, criterion: Criterion): readon
   const { without } = replays
   if (weigh(replays, criterion, allBut(replays)) < criterion.needed) return []
   const sufficient = rankControls(replays, criterion).filter((uses) => {
+    if (wasMasked(replays, uses)) return false
     const others = allBut(replays, uses)
     // As for a second cause, a replay with far more harm shows what the other actions prevented, not what happened.
     const [alone = 0, own = 0] = [without(others), replays.actual].map((run) => run?.total[criterion.key])

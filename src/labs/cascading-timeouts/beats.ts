@@ -8,7 +8,7 @@ import {
   type Wording,
 } from '../../contract/beats.ts'
 import { type ChainStatus, erring, isMostlyWasted, tooSlow } from './captions/index.ts'
-import { serviceCapacity } from './charts.ts'
+import { serviceCapacity, shortestTimeout } from './charts.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { ChainWorld, Fault } from './model/world.ts'
 import type { params } from './params/index.ts'
@@ -43,10 +43,13 @@ const faults: Readonly<Record<Exclude<Fault, 'stopped'>, string>> = {
 function describeFailure(run: Run): string {
   const { now, params: values, world } = run
   const hasStruck = (fault: Fault): boolean => now - world.stats.struckAt[fault] <= values.patience
+  const outlasts = 'The work at C takes longer than the timeout allows'
+  // Such calls are rejected on arrival, whether or not C is running.
+  if (!world.code && countSince(run, 'failed') === 0 && values.serviceTime > shortestTimeout(values)) return outlasts
   if (values.service === 'stopped') return 'C is stopped, and every service in the chain depends on the next'
   if (run.shows(erring)) return 'C returns errors, and every service in the chain depends on the next'
   if (hasStruck('stopped')) return 'Calls had piled up while C was stopped'
-  if (run.shows(tooSlow)) return 'The work at C takes longer than the timeout allows'
+  if (run.shows(tooSlow)) return outlasts
   const isOverloaded = values.arrivalRate > serviceCapacity({ ...values, service: 'running', slowShare: 0 })
   const [reason, other] = [
     ...(Object.keys(faults) as (keyof typeof faults)[]).filter(hasStruck).map((fault) => faults[fault]),

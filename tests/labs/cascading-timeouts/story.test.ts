@@ -4,7 +4,7 @@ import { cascadingTimeouts as lab } from '../../../src/labs/cascading-timeouts/l
 import type { ChainWorld } from '../../../src/labs/cascading-timeouts/model/world.ts'
 import type { ChainParams } from '../../../src/labs/cascading-timeouts/params/index.ts'
 import { readChain } from '../../../src/labs/cascading-timeouts/view/chain.ts'
-import { openLink, tellLink } from '../../explain/ask-beats.ts'
+import { openLink, playForBeats, tellLink } from '../../explain/ask-beats.ts'
 import { askWhy, openPlay } from '../../explain/play.ts'
 
 test('work that outlasts the timeout is told as a lasting failure', async () => {
@@ -35,4 +35,15 @@ test('the outcome counts failed and rejected requests as the picture does', asyn
   run.advance(position)
   const { failed, rejected } = readChain(run.world as ChainWorld, run.params as ChainParams, run.now).served
   expect(text).toContain(` ${failed} requests failed and ${rejected} were rejected`)
+})
+
+test('calls that the deadline check rejects are not blamed on a stop or on slow calls', async () => {
+  const link =
+    '#/cascading-timeouts/play?acts=8900:callTimeout=100;11000:arrivalRate=1.5;11900:arrivalRate=0.5;' +
+    '12677:arrivalRate=0.3;14135:stop;19759:slowShare=0.04;21700:slowShare=0.9;32900:slowShare=0&at=47991'
+  const told = (await tellLink(link)).beats.map(({ text }) => text).join(' ')
+  expect(told).not.toContain('was rejected**. C is stopped')
+  const { lab: opened, scenario, time } = await openLink(link)
+  const why = askWhy(await playForBeats(opened, scenario, time)).reasoning!.join(' ')
+  expect(why).not.toContain('Slow calls')
 })
