@@ -232,7 +232,7 @@ test.each([
 
 test.each([
   ['distributed-lock/play?acts=4000:crash&at=12000', 'No client lost its lock', 'lostLocks'],
-  ['split-brain/play?acts=4000:crash;9000:restart&at=20000', 'no second leader was elected', 'rivals'],
+  ['split-brain/play?acts=4000:crash;9000:restart&at=20000', 'two nodes never led at once', 'rivals'],
   ['health-checks/play?liveReads=all&acts=5000:dbDown&at=30000', 'restarted healthy pods', 'falseRestarts'],
   ['hierarchical-control/play?acts=6000:cutAll&at=15000', 'Leases expired', 'cutOff'],
   ['feedback-loops/play?acts=6000:arrivalRate=350;15000:arrivalRate=85&at=30000', 'retries added load', 'timeouts'],

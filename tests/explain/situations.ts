@@ -53,8 +53,8 @@ const judgeLag: Judge = ({ at, other, own, scenario }) => {
 /** Faults that meet different situations from one press to the next. */
 export const SITUATIONS: Readonly<Record<string, Judge>> = {
   'distributed-lock pauseRate': judgeLock,
-  'split-brain crash': judgeQuorums('no second leader was elected'),
-  'split-brain loss': judgeQuorums('no second leader was elected'),
+  'split-brain crash': judgeQuorums('two nodes never led at once'),
+  'split-brain loss': judgeQuorums('two nodes never led at once'),
   'gossip partition'({ at, own, scenario }) {
     const { at: healed } = scenario.acts.at(-1)!
     const run = at(healed)

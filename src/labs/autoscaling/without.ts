@@ -34,7 +34,7 @@ export const without = defineWithout<typeof params, ScalingWorld>({
     },
     slow: {
       label: 'Slow or failed requests',
-      text: '{n} {request was|requests were} slow, queued or failed',
+      text: '{n} {request was|requests were} slow, failed or still queued',
       read: ({ latency, traffic }) => traffic.arrived - latency.fast,
       waiting: ({ traffic }) => traffic.queue.waiting,
       margin: 100,

@@ -7,6 +7,7 @@ import {
   type Outcomes,
   type Wording,
 } from '../../contract/beats.ts'
+import { isAcquiring } from '../../engines/lock/client.ts'
 import { notRenewing, twoLeaders } from './captions/election.ts'
 import type { LockStatus } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -46,7 +47,10 @@ const hasOutlastedPause = (run: Run): boolean =>
 /** Says why a lock that has just expired was not renewed. A pause that is already over may have been harmless. */
 function describeSetback(run: Run, client: number, { obstacles, ttl }: Setback): string {
   if (obstacles.includes('crash')) return 'had crashed and could not renew its lock'
-  if (isPaused(run, client)) return 'was paused and could not renew its lock'
+  if (isPaused(run, client))
+    return isAcquiring(actorOf(run.world, client).lock)
+      ? 'was paused before it could use its lock'
+      : 'was paused and could not renew its lock'
   if (obstacles.includes('partition')) return 'was cut off and could not renew its lock'
   return ttl > 0 && run.params.heartbeat >= ttl
     ? 'had a TTL that ended before its next heartbeat'

@@ -8,6 +8,6 @@ export const comparison: LabComparison<typeof params> = {
   explainNoGain({ other, own, params }) {
     if (own['succeeded']! > other['succeeded']! && nodesNeeded(params, false) > majority(params.nodes))
       return ['A quorum is set above a majority.', 'succeeded']
-    return other['rivals'] === 0 && ['Even without quorums, no second leader was elected.', 'rivals']
+    return other['rivals'] === 0 && ['Even without quorums, two nodes never led at once.', 'rivals']
   },
 }

@@ -36,3 +36,13 @@ test('a chapter that ends between two expiries counts the locks that were lost',
   )
   expect(beats.map(({ text }) => text).join(' ')).toMatch(/\d+ locks have been \*\*lost while in use/)
 })
+
+test('a client that pauses before its grant arrives is not said to have used the lock', async () => {
+  const { beats } = await tellLink(
+    '#/distributed-lock/play?thinkTime=90000&workTime=48000&ttl=90000&acquireTimeout=300000&backoffBase=3000' +
+      '&backoffLongest=48000&answerTimeout=18000&heartbeat=30000&writeDelay=300&margin=1200&latency=2400' +
+      '&pauseTime=150000&acts=337680:pause;418680:pauseRate=0.000833;434640:pauseRate=0.002167;455280:pauseRate=0.003' +
+      '&at=760000',
+  )
+  expect(beats.map(({ text }) => text).join(' ')).toContain('Client 1 was paused before it could use its lock')
+})
