@@ -91,7 +91,7 @@ function describeLimitedFlood(run: Run): Wording | false {
   )
 }
 
-/** A stage is a main cause of a chapter's failures from this share of them on. */
+/** The fraction of the failures since an action above which a gateway stage counts as one of their main causes. */
 const MAIN_SHARE = 0.25
 
 /** Whether rate limits and a lack of backends each caused many of the chapter's failures. */

@@ -156,8 +156,8 @@ const outcomes: Outcomes<typeof params, ScalingWorld, ScalingStatus> = {
 }
 
 /**
- * Whether the capacity covers the load only because of instances that came up in the last evaluation period, and since
- * the chapter's action and the latest crash.
+ * Whether the capacity covers the load only because of new instances: those that came up within the last evaluation
+ * period, after both the action being narrated and the latest crash.
  */
 function hasCaughtUp(run: Run): boolean {
   const { now, params: settings, world } = run

@@ -96,7 +96,7 @@ const whyNotWithoutRequests = ({ podRequests, policy }: ScalingParams): string |
       'HPA does not scale on it. Add resources.requests to every container, unless a LimitRange does.'
     : undefined
 
-/** Returns what an HPA's metrics must do for it to follow the load as the simulated one does. */
+/** Returns the caveats about an HPA's metrics: what must be true for a real HPA to follow the load as simulated. */
 function describeMetrics(values: ScalingParams): readonly (string | false)[] {
   const { hpaCpuBy, hpaOnCpu, hpaOnRequests, podCpu, podRequests, policy } = values
   if (policy !== 'hpa') return []
@@ -109,7 +109,10 @@ function describeMetrics(values: ScalingParams): readonly (string | false)[] {
   ]
 }
 
-/** The scheduler reserves only a pod's request, and the instance capacity is for that much CPU. */
+/**
+ * Returns the caveat for a CPU limit above the request: the scheduler reserves only the request, so the node may not
+ * have the rest to spare.
+ */
 const describeBurst = ({ burstCpu }: ScalingParams): string | false =>
   burstCpu > 1 &&
   `It assumes that a pod can use its CPU limit of ${formatSetting(burstCpu, 'x')} its request, which needs spare CPU on its node.`
@@ -238,7 +241,7 @@ export const breakingPoints: LabBreakingPoints<ScalingParams> = {
     startUp: values.startUp,
     // The CPU limit decides how much load a pod can take, and whether it can reach a high target at all.
     ...(values.policy === 'hpa' && { burstCpu: values.burstCpu }),
-    // The cluster has room for the largest fleet.
+    // Assume that the cluster has room for the maximum number of instances.
     ...(values.maxInstances > params.places.default && { places: values.maxInstances }),
     rate: roundDown(0.9 * scaleUpLevelOf(values) * fleetCapacity(values, Math.max(1, values.minInstances))),
   }),

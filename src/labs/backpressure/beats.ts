@@ -146,7 +146,7 @@ const outcomes: Outcomes<typeof params, PressureWorld, PressureStatus> = {
       'The application stopped reading.',
       'The queue applied **backpressure**, so the application stopped reading.',
     ),
-  // The status lasts through the gaps in which backpressure is off.
+  // This status also covers the short gaps in which backpressure is off, so check which tense is true.
   pressuring: ({ isCycling }, run) =>
     conclude(
       run,

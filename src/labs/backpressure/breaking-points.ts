@@ -39,15 +39,17 @@ const toLose = { failure: [loss], failureText: 'items are lost' }
 const roomOf = ({ bufferSize, capacity, system }: PressureParams): number =>
   system === 'queue' ? capacity : 3 * bufferSize
 
-/** How many items stopped consumers take on top of that. */
+/**
+ * How many items stopped consumers hold in addition to the buffered ones: one each if they hang, and otherwise none.
+ */
 const hungItemsOf = ({ consumers, hangsWhenStopped }: PressureParams): number => (hangsWhenStopped ? consumers : 0)
 
 /** The consumer utilization to assume. It is lower for a small buffer, which would otherwise overflow by chance. */
 const utilizationOf = (values: PressureParams): number => Math.min(0.5, roomOf(values) / 40)
 
 /**
- * The largest burst that the real program takes, where it also counts an item that the lab's consumer takes at once:
- * Envoy while the connection opens, and a Node.js stream until the write has finished.
+ * The largest burst that the real program accepts, if it still counts an item that the lab's consumer takes at once.
+ * Envoy does so while the connection opens, and a Node.js stream until the write has finished.
  */
 function maxBurstOf(values: PressureParams): number {
   const { capacity, high, opensConnections, reaction, rule } = values
@@ -55,7 +57,10 @@ function maxBurstOf(values: PressureParams): number {
   return rule === 'drain' && reaction === 'pause' && !canLose(values) ? Math.round(high * capacity) - 1 : Infinity
 }
 
-/** Returns the caveats of both results. Watermarks without a capacity come from Netty or Node.js, which count bytes. */
+/**
+ * Returns the caveats of both breaking points. Watermarks without a capacity come from Netty or Node.js, which count
+ * bytes.
+ */
 const listCaveats = ({ bounded, opensConnections, reaction }: PressureParams): readonly (string | false)[] => [
   opensConnections && 'It is for one proxy with HTTP/1.1 connections. With HTTP/2, max_requests is the limit.',
   !bounded && reaction === 'pause' && 'If the watermarks are in bytes, it assumes items of 1 KiB.',

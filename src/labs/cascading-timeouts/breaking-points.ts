@@ -79,7 +79,7 @@ function recoverFrom(length: Millis, values: ChainParams, phase: number) {
   }
 }
 
-/** The most workers that a test of an outage simulates, where a smaller copy of the system behaves the same. */
+/** The most workers to simulate in a test of an outage, if a scaled-down copy of the system behaves the same. */
 const MAX_WORKERS = 4
 /** A system is scaled down only if more requests than this arrive within its longest timeout. */
 const MAX_WAITING = 400

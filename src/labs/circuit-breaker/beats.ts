@@ -112,7 +112,8 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerStatus> = {
   tripped({ isProbing }, run) {
     const { breaker, config } = run.world
     const isDown = run.params.backend === 'down'
-    // A chapter tells only its first opening, so its last event can be the closing.
+    // Only the first opening after an action is narrated, so the last event shown can be a closing. Mention the
+    // reopening.
     const hasReopened = run.since(machine.closes) > 0
     if (isProbing && hasReopened)
       return {
@@ -189,7 +190,7 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
         opened(run, 'Too many recent calls were slow'),
       ),
       onEvent([flow.fails, flow.uncounted], { role: 'harm', object: 'users' }, ({ took }, run) => {
-        // A success can go uncounted too.
+        // The `uncounted` edge also carries some successes, so check that this call really failed.
         if (run.last(flow.fails) !== run.now && run.world.failedAt !== run.now) return undefined
         if (run.world.audit.state === 'open' && run.last(machine.opens) < run.now) return undefined
         const counts =

@@ -28,7 +28,9 @@ function windowTimeOf(values: BreakerParams): Millis {
   return usesWindow && window === 'time' ? windowTime : 0
 }
 
-/** The length of a bucket, in whose steps results leave a time-based window. It is 0 without such a window. */
+/**
+ * The length of one bucket of a time-based window, from which results expire a bucket at a time. 0 for other windows.
+ */
 const bucketTimeOf = (values: BreakerParams): Millis => windowTimeOf(values) / breakerConfigOf(values).windowBuckets
 
 /**
@@ -41,7 +43,7 @@ function periodOf(values: BreakerParams, least: Millis): Millis {
   return Math.max(least, Math.ceil(needed / unit) * unit)
 }
 
-/** The time from which failures can open the breaker. */
+/** The end of the breaker's warm-up, before which failures cannot open it. */
 const warmUpOf = (values: BreakerParams): Millis =>
   isEjectionBlocked(values) ? 0 : (breakerConfigOf(values).opensFrom ?? 0)
 
@@ -89,7 +91,8 @@ function worstOutage(
   at: Millis,
 ): Pick<TestRun<BreakerParams>, 'acts' | 'set'> & { uncounted?: string } {
   const acts = [{ at, do: 'kill' }]
-  // Slow calls could open the breaker before the outage, or all fail at its start and so fill the window just once.
+  // Make calls fast. Slow ones could open the breaker before the outage, or all fail at its start and so fill the
+  // window just once.
   const set = { serviceTime: 1 }
   if (!values.countsTimeouts) return { acts, set: { ...set, downKind: 'silent' }, uncounted: 'timeouts' }
   if (!values.countsConnectionErrors)
@@ -109,8 +112,9 @@ const callsToOpen = ({ failuresToOpen, minimumCalls }: BreakerParams): number =>
   Math.max(failuresToOpen + 1, minimumCalls)
 
 /**
- * Returns how many successful calls let the fewest failures open the breaker: successes and failures then add up to
- * exactly its minimum of calls. The successes come first, because some libraries evaluate only after a failure.
+ * Returns the number of successful calls with which the fewest failures open the breaker: successes and failures then
+ * add up to exactly its minimum of calls. The successes come first, because some libraries evaluate only after a
+ * failure.
  */
 function successesToOpen(values: BreakerParams): number {
   const config = breakerConfigOf(values)
@@ -151,7 +155,8 @@ const ampleTrafficOf = (values: BreakerParams): number =>
   Math.max(20, (4000 * values.minimumCalls) / (windowTimeOf(values) || MINUTE))
 
 /**
- * The most calls in flight in a test of slow calls. Beyond its own capacity the lab would fail calls, unlike a backend.
+ * The most calls in flight in a test of slow calls. With more, the simulation would run out of room and fail calls that
+ * a real backend would serve.
  */
 const MAX_SLOW_CALLS = 10_000
 
@@ -183,14 +188,19 @@ function describeConcurrency(values: BreakerParams, responseTime: Millis): strin
 const isOutlierDetection = ({ probes, profile, recovery }: BreakerParams): boolean =>
   profile === 'setpoint' && probes === 0 && recovery === 'timer'
 
-/** Returns the caveat that says what a result about outlier detection takes for granted. */
+/**
+ * Returns the caveat for a result about outlier detection: it covers one proxy and one host, in a large enough cluster.
+ */
 function describeHosts(values: BreakerParams): string | false {
   const hosts = fewestHostsToEject(values)
   const fewest = hosts > 1 ? `, among at least ${hosts} hosts. With fewer, Envoy ejects none` : ''
   return isOutlierDetection(values) && `It is for the calls from one proxy to one host${fewest}.`
 }
 
-/** Returns the same caveat for a result that less traffic makes worse, as a service's other hosts and proxies do. */
+/**
+ * Returns the caveat about outlier detection for a result that is worse at low traffic. It adds that a service's load
+ * is divided among its hosts and calling proxies.
+ */
 function describeHostRate(values: BreakerParams): string | false {
   const hosts = describeHosts(values)
   return hosts && `${hosts} For that rate, divide a service’s load by its hosts and by its calling proxies.`
@@ -237,8 +247,8 @@ const arrivalGapOf = (values: BreakerParams): Millis => (1000 * values.simultane
 const longOutageOf = (values: BreakerParams): Millis => periodOf(values, 5 * MINUTE)
 
 /**
- * Whether it depends on the phase of the calls if enough of them fall into the window or into the outage. Test runs
- * cannot vary that phase, because their calls start with the clock.
+ * Whether the calls' timing decides if enough of them fall into the breaker's window or into the outage. Test runs
+ * cannot vary that timing, because their calls always start at time 0.
  */
 function dependsOnPhase(values: BreakerParams, rate: number): boolean {
   const gap = 1000 / rate
@@ -284,7 +294,8 @@ const openingTimePoint: BreakingPoint<BreakerParams> = {
     const gap = 1000 / arrivalRate
     return [4 * (time + values.callTimeout + gap * callsToOpen(values)), Math.max(1, gap / 2)]
   },
-  // The opening moves with the outage's phase between two calls and in its bucket. The model omits Hystrix's snapshots.
+  // The time to open varies with where the outage starts between two calls and within a window bucket. Hystrix adds its
+  // health snapshot interval, which the model omits.
   timingMargin: (values) =>
     arrivalGapOf(values) + bucketTimeOf(values) + (values.profile === 'hystrix' ? HYSTRIX_SNAPSHOT_INTERVAL : 0),
   testRun(values, length, phase) {

@@ -28,11 +28,13 @@ const errorRateOf = (run: Run): number => trueErrorRate(run.world, run.params, 2
 const isFaulty = (run: Run): boolean => errorRateOf(run) > run.params.oldErrors
 const isHealthy = (run: Run): boolean => isHealthyRelease(run.world, run.params, run.now)
 
-/** Whether version 2 has returned errors in this release that a check would not put down to the background. */
+/**
+ * Whether version 2 has returned errors in this release, at a rate above the old version's or above the error limit.
+ */
 const hasErred = ({ params: { limit, oldErrors }, world: { failures, release } }: Run): boolean =>
   failures[2].erredAt >= release.at && failures[2].errorRate > Math.min(limit, oldErrors)
 
-/** Whether nothing but the requests that its pods rejected can have failed this release's checks. */
+/** Whether the release was rolled back only because its overloaded pods rejected requests, which failed the checks. */
 const isRolledBackByOverload = (run: Run): boolean =>
   readRollbackCause(run).cause === 'checks' &&
   run.params.countsRejections &&
@@ -85,7 +87,7 @@ const tellOverload = ({ hasPods }: { readonly hasPods: boolean }): Wording =>
       }
     : { title: 'No pod is ready.', text: 'Requests go to a version that has **no ready pod**, so they fail.' }
 
-// An abridged story can put the title right after the action, so it must not read as the state at that time.
+// A shortened walkthrough can put this title right after the action, so it must not read as the state at that time.
 const tellStable = (_: unknown, run: Run): Wording =>
   withLosses(
     run,

@@ -60,7 +60,10 @@ function describeInstantSwitch({ scaleDownDelay, strategy, ...values }: ReleaseP
   )
 }
 
-/** Explains why no value holds without a readiness probe. The model sends no request to a starting pod. */
+/**
+ * Explains why no value is safe without a readiness probe. A test cannot show it, since the model sends no request to a
+ * starting pod.
+ */
 const whyNotWithoutProbe = ({ readinessProbe }: ReleaseParams): string | undefined =>
   readinessProbe === 'missing'
     ? 'Without a readiness probe, a new pod counts as ready while it starts, so it can get requests and fail them at ' +
@@ -72,7 +75,7 @@ const describeAssumedProbe = ({ readinessProbe }: ReleaseParams): string | false
   readinessProbe === 'assumed' &&
   'It assumes a readiness probe. Without one, a starting pod gets requests and fails them.'
 
-/** The grace period includes the pre-stop hook, so the kubelet ends a longer one early. */
+/** Returns a caveat if the pre-stop hook outlasts the grace period, since the kubelet then ends the hook early. */
 const describeShortGrace = ({ grace, preStop }: ReleaseParams): string | false =>
   preStop > grace &&
   `The grace period of ${formatDuration(grace)} cuts the pre-stop delay of ${formatDuration(preStop)} short.`
@@ -135,7 +138,7 @@ export const breakingPoints: LabBreakingPoints<ReleaseParams> = {
         describeShortGrace(values),
         ...(held === undefined ? [] : [NEEDS_DRAINING, NEEDS_SIDECARS]),
       ],
-      // Requests are counted once a second, so a shorter excess can go unnoticed.
+      // The model counts requests once a second, so it can miss a lag that outlasts the SIGTERM by less than that.
       isTie: (values, lag) =>
         values.preStop > 0 && lag >= timeUntilSigterm(values) && lag < timeUntilSigterm(values) + SECOND,
       maxHeld: (values) => (values.preStop > 0 ? timeUntilSigterm(values) : Infinity),

@@ -13,7 +13,9 @@ const settings = ['ttl', 'heartbeat', 'leaseDuration', 'renewDeadline', 'retryPe
 const expiresInUse = { probe: 'falseExpiryShare', atLeast: Number.MIN_VALUE } as const
 const holderNotices = { probe: 'lost', atLeast: 1 } as const
 
-/** etcd's client sends the renewals that are due twice a second (`sendKeepAliveLoop`), so one can be this late. */
+/**
+ * How late a lease renewal can be, since etcd's client checks for due renewals twice a second (`sendKeepAliveLoop`).
+ */
 const ETCD_RENEWAL_DELAY: Millis = 500
 
 const renewalDelayOf = ({ service }: LockParams): Millis => (service === 'lease' ? ETCD_RENEWAL_DELAY : 0)
@@ -53,17 +55,22 @@ function safeOutage(values: LockParams): Millis {
   return (shortestHarmfulFault(values) - (values.service === 'lease' ? GRPC_FIRST_BACKOFF : 0)) / 2
 }
 
-/** A pause during a renewal can time out its request, and the next attempt must still precede the renew deadline. */
+/**
+ * The longest pause that a leader survives. A pause during a renewal can time out its request, and the next attempt
+ * must still precede the renew deadline.
+ */
 const safeElectionPause = (values: LockParams): Millis =>
   Math.max(requestTimeout(values), values.renewDeadline - values.retryPeriod) - 1
 
-/** Names a leader's timers with their units, which a file can omit. They all limit the value that is said to hold. */
+/**
+ * Returns the caveat that lists a leader's timers with their units, which a file can omit. Each limits the safe value.
+ */
 const describeTimers = (values: LockParams): string | false =>
   isElection(values) &&
   `The lease lasts ${formatDuration(values.leaseDuration)}, the renew deadline is ` +
     `${formatDuration(values.renewDeadline)} and the retry period ${formatDuration(values.retryPeriod)}.`
 
-/** Returns what a holder needs in order to outlast an outage, and no setting shows. */
+/** Returns the caveat for an outage: what a lock holder needs in order to outlast it, beyond the lab's settings. */
 const describeOutage = (values: LockParams): string =>
   isElection(values)
     ? 'It assumes client-go, and that a request fails or completes once the API server is back. ' +

@@ -21,7 +21,7 @@ const { onCaption, onEvent, onState } = createBeatRules<typeof params, FeedbackW
 /** A change of capacity by this share is told. */
 const NOTABLE_CHANGE = 0.1
 
-/** A lower error rate cannot account for most requests failing. */
+/** The lowest error rate that can explain why most requests fail. */
 const MAJOR_ERROR_RATE = 0.25
 
 const isPaused = ({ now, world }: Run): boolean => now < world.resumeAt

@@ -47,7 +47,9 @@ const erring = defineCaption<{ readonly isCollapsed: boolean }, 'erring'>(
 
 /** Attempts and the retries among them are those of the last second. `excess` names what exceeds the capacity. */
 export type Load = Numbers<'attempts' | 'retries' | 'capacity'> & {
-  /** It is `setting` if the arrival rate is above the capacity, although the last second's new requests were not. */
+  /**
+   * `setting` means that the configured arrival rate exceeds the capacity, although the last second's requests did not.
+   */
   readonly excess: 'retries' | 'demand' | 'setting' | undefined
 }
 
@@ -95,7 +97,8 @@ function measureLoad({ params: { arrivalRate }, world }: FeedbackRunState): Load
   const load = { attempts, retries, capacity }
   const limit = Math.round(capacity)
   if (requests > limit) return { ...load, excess: 'demand' }
-  // Arrivals are random, so one second can fit although the rate does not. Only throttling makes that last.
+  // Arrivals are random, so one second's requests can fit the capacity although the arrival rate does not. That still
+  // counts as overload, unless throttling is holding requests back.
   if (arrivalRate > limit && rate('held') === 0) return { ...load, excess: 'setting' }
   return { ...load, excess: attempts > limit ? 'retries' : undefined }
 }

@@ -41,7 +41,10 @@ const whyNotOverTcp = (values: GossipParams): string | undefined =>
     ? 'Cassandra gossips over TCP, where one lost or late message holds up those behind it. The lab omits that.'
     : whyNot(values)
 
-/** How long the cluster runs before a fault. Phi accrual begins with a guess, which real intervals must outweigh. */
+/**
+ * How long the cluster runs before a fault. Phi accrual starts from a guessed heartbeat interval, so it needs enough
+ * real ones to outweigh the guess.
+ */
 const warmUpOf = (values: GossipParams): Millis => (values.watch === 'phi' ? 20 : 3) * periodOf(values)
 
 /** The silence after which Cassandra convicts a node. */
@@ -49,8 +52,8 @@ const convictionTimeOf = (values: GossipParams): Millis => values.phiThreshold *
 
 /**
  * The longest partition in which Cassandra convicts no node. Gossip relays heartbeats, so the newest one can be several
- * rounds old when the partition begins. It runs over TCP, whose exponential backoff can double the silence. Infinity for
- * other detectors.
+ * rounds old when the partition begins. It runs over TCP, whose exponential backoff can double the silence. Infinity
+ * for other detectors.
  */
 const safePartitionOf = (values: GossipParams): Millis =>
   isCassandra(values) ? (convictionTimeOf(values) - 5 * values.heartbeatInterval) / 2 : Infinity

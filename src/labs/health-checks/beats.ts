@@ -95,7 +95,8 @@ function describeLastingFault(run: Run): string | undefined {
   const hangs = run.shows(hanging) && 'Pods keep hanging, which restarts cannot prevent.'
   const { api, db, queue } = run.params
   const { available, pods } = countAvailable(run.world)
-  // Pods can serve without the cache, so naming it would blame it for those that are out of rotation or fail.
+  // Pods can serve without the cache, so if it is the only failed dependency, do not blame it for unavailable pods or
+  // failed requests.
   const isHarmed = available < pods || countFailed(run.world) > countFailed(run.before)
   const isBystander = isHarmed && [api, db, queue].every((state) => state === 'up')
   return (isBystander ? undefined : describeDependency(run)?.text) ?? hangs

@@ -64,10 +64,16 @@ const withFewPods = ({ arrivalRate, replicas }: HealthParams): Partial<HealthPar
 
 /** The most requests per second for one service in a test of an outage, unless outlier detection counts them. */
 const MAX_OUTAGE_RATE = 10
-/** The same if it does. Three services at this rate leave room in the model's database, which serves 1,000 a second. */
+/**
+ * The most requests per second for one service if outlier detection counts them. Three services at this rate leave room
+ * in the model's database, which serves 1,000 a second.
+ */
 const MAX_COUNTED_RATE = 250
 
-/** Whether the request rate can decide if a service loses its last pod. Alone, a limit below 100% always spares one. */
+/**
+ * Whether the request rate can decide if outlier detection leaves a service without pods. By itself, an ejection limit
+ * below 100% always spares one.
+ */
 const countsRequests = (values: HealthParams): boolean =>
   values.outliers && (values.outlierShare >= 1 || values.outlierOne || shortestTimeout(values) < Infinity)
 
@@ -88,7 +94,10 @@ function safeStart(values: HealthParams): Millis {
   return hasLiveness(values) ? values.liveDelay + (values.liveFall - 1) * values.livePeriod : Infinity
 }
 
-/** The kubelet rounds a container's start down to a second (`normalizeStatus`), so an initial delay can end early. */
+/**
+ * Whether a startup time is within a second of the probes' limit. The kubelet rounds a container's start time down to a
+ * second (`normalizeStatus`), so an initial delay can end that much early.
+ */
 function meetsEarlyProbe(values: HealthParams, startTime: Millis): boolean {
   const margin = safeStart(values) - startTime
   return (values.startupProbe ? values.startupDelay : values.liveDelay) > 0 && margin >= 0 && margin < SECOND
@@ -104,7 +113,10 @@ function meetsLastProbe({ liveFall, livePeriod, liveTimeout }: HealthParams, sta
   return excess >= 0 && excess < livePeriod / 10
 }
 
-/** Says after which stall a pod can lose its traffic, unless that is later than the `held` one. */
+/**
+ * Returns a caveat if the readiness probe can take a pod out of rotation in a stall no longer than the safe one,
+ * `held`.
+ */
 function describeStalledReadiness(values: HealthParams, held = Infinity): string | false {
   const stall = shortestFailingStall(values.readyPeriod, values.readyTimeout, values.readyFall)
   const isRemoved = values.rotationBy === 'readiness' && routingTimeout(values) < Infinity && stall <= held
@@ -223,7 +235,7 @@ function whatIfOutageHarms(values: HealthParams): WhatIf<HealthParams> | undefin
 export const breakingPoints: LabBreakingPoints<HealthParams> = {
   calm: { hungShare: 0, db: 'up', api: 'up', cache: 'up', queue: 'up', probeLoss: 0, checkErrors: 0 },
   assume: (values) => ({
-    // A proxy's configuration does not say what the endpoint of its active checks tests.
+    // A proxy's configuration does not say what its health check endpoint tests, so assume the critical dependencies.
     ...(values.rotationBy === 'active' && { readyReads: 'critical' }),
     arrivalRate: 4,
     replicas: values.replicas,

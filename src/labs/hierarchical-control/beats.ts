@@ -58,7 +58,9 @@ const tellServing = (run: Run, decision: string): Wording =>
   })
 
 const JUST_REJECTED = 'Requests were just rejected.'
-/** A cell's saved tokens can cover the shortfall for a while, so this claims no rejection. */
+/**
+ * This text does not say that requests are rejected, because a cell's saved tokens can cover the shortfall for a while.
+ */
 const QUOTA_SHORT = 'A quota is below the demand.'
 
 const tellShortage = (

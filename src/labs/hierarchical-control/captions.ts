@@ -21,7 +21,7 @@ type BudgetAccount = Reasoning<typeof params>
 const { budget, call, lease, report } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, BudgetWorld, BudgetEvent>()
 
-/** A low rate keeps a decimal, or a demand could seem to equal the quota that it exceeds. */
+/** Rounds a rate for display. A low one keeps a decimal, or a demand could seem to equal the quota that it exceeds. */
 export const roundRate = (rate: number): number => (rate < 10 ? Math.round(10 * rate) / 10 : Math.round(rate))
 export const perSecond = (rate: number): string => formatNumber(roundRate(rate))
 

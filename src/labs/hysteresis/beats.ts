@@ -47,7 +47,7 @@ function compareChanges({ before, params: values, period, world }: Run): string 
 function explainDelay(run: Run): string {
   const { high, low } = userSwitchRules(run.params)
   if (isCoolingDown(run)) return `Its cooldown of ${formatDuration(run.params.hold)} blocks any change.`
-  // After several changes, the present state says little about the chapter.
+  // If the switch has flapped since the action, its present state explains little, so compare the changes instead.
   const hasFlapped = run.world.own.switch.changeCount - run.before.own.switch.changeCount > 2
   return !hasFlapped && low < run.params.level && run.params.level < high
     ? 'The utilization lies between the thresholds, where hysteresis keeps even a wrong state.'

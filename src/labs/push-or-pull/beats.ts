@@ -13,7 +13,7 @@ const { ack, controller, push, reconcile, watch } = partRegistry.parts
 const { onEvent, onState } = createBeatRules<typeof params, FleetWorld>()
 
 const fleetOf = (run: Run) => run.world.fleets[selectedStrategy(run.params)]!
-/** An agent follows a response or its cache, and the desired state can have changed since either. */
+/** Whether an agent has the desired state. It acts on a response or its cache, either of which can be out of date. */
 const isInSync = (run: Run, agent: number): boolean => fleetOf(run).workers[agent] === run.world.desired.workers
 
 const lossEffects = {
@@ -33,7 +33,9 @@ const conclude = (title: string, { agents, right }: Numbers<'agents' | 'right'>)
 const CUT_OFF = 'Some agents are still cut off.'
 const RETRANSMITTING = 'A lost message has yet to be sent again.'
 
-/** A retransmission can be due long after the loss has ended, and no resync can replace it. */
+/**
+ * Whether a lost watch message has yet to be resent. That can be long after the loss has ended, and no resync helps.
+ */
 const awaitsRetransmission = ({ params: { way }, world }: Run): boolean =>
   way === 'watch' && world.lossesInRow.some((count) => count > 0)
 
@@ -66,7 +68,7 @@ const outcomes: Outcomes<typeof params, FleetWorld, FleetStatus> = {
   delivering: (fleet, { params: { way }, start, world }) => {
     if (world.partitioned) return conclude(CUT_OFF, fleet)
     if (fleet.isLagging) return conclude('Changes take long to reach the agents.', fleet)
-    // This wait follows every change, so it must not read as the harm of the chapter's action.
+    // Agents wait for a poll after every change, so the text must not blame that wait on the user's action.
     if (way === 'pull' && fleet.right < fleet.agents)
       return conclude(
         `${world.changedAt > start ? 'After a later' : 'As after any'} change, agents wait for their next poll.`,
@@ -143,7 +145,7 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
       ),
       onEvent([watch.repairs], { after: 'behind', role: 'response' }, ({ agent }, run) => {
         if (run.params.way !== 'watch') return false
-        // The same arrow stands for a retransmission, which has yet to arrive.
+        // The `repairs` arrow is also taken when a message is retransmitted, before that message has arrived.
         if (run.latest(reconcile.differs)?.event !== run.latest(watch.repairs)!.event)
           return {
             title: 'A lost message was sent again.',

@@ -69,7 +69,8 @@ function sustainedRateOf(values: LimiterParams): number {
 const RATE_PERIODS: readonly RatePeriod[] = ['s', 'min', 'h', 'd']
 
 /**
- * Returns the unit in which to show the limit's rate: its window's, or a longer one that makes a bucket's rate whole.
+ * Returns the unit of time in which to show the limit's rate: that of its window or, for a bucket, a longer one if that
+ * makes the rate a whole number.
  */
 function ratePeriodOf(values: LimiterParams): RatePeriod {
   const window =
@@ -159,8 +160,8 @@ function listBuckets(values: LimiterParams): readonly { readonly rate: number; r
 }
 
 /**
- * The highest even rate that passes if the clock counts whole milliseconds, as in `ngx_http_limit_req_lookup`. The calls
- * of one millisecond then arrive as a burst, and the gap between two calls is rounded down.
+ * The highest even rate that passes if the clock counts whole milliseconds, as in `ngx_http_limit_req_lookup`. The
+ * calls of one millisecond then arrive as a burst, and the gap between two calls is rounded down.
  */
 const maxRateOf = (values: LimiterParams): number =>
   Math.min(
@@ -181,8 +182,9 @@ const hasNoBurst = ({ capacity, cost, focus, longestWait }: LimiterParams): bool
   focus === 'tokenBucket' && capacity < 2 * cost && longestWait === 0
 
 /**
- * Whether a real limiter accepts exactly its rate. Without a burst to absorb it, jitter gets a call rejected, as in a
- * bucket that a timer refills whole each second or minute. NGINX rounds its rate down to thousandths per second.
+ * Whether a real limiter would accept calls at exactly its configured rate. It would not if it has no burst to absorb
+ * jitter, or if a timer refills its whole bucket each second or minute. Nor would NGINX if the rate is not a whole
+ * number of thousandths per second, because it rounds down.
  */
 function sustainsLimit(values: LimiterParams): boolean {
   const thousandths = 1000 * values.refill

@@ -53,7 +53,7 @@ const tellNoLeader = (run: Run): Wording =>
 const countAllFailed = ({ reads, writes }: Run['world']): number =>
   writes.refused + writes.unanswered + reads.refused + reads.unanswered
 
-/** Tells how the request that has just failed did so. */
+/** Describes how the latest request failed: it timed out or was rejected. */
 function describeFailure({ latest, world }: Run): string {
   const { event, part, values } = latest(request.unanswered, request.refused)!
   if (part === request.unanswered) return '**timed out**: no confirmation came from a leader in time'

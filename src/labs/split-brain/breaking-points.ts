@@ -17,7 +17,10 @@ function shortestHarmfulStall({ electionTimeout, heartbeat, profile }: ClusterPa
   return Math.max(limit / 2, limit - (profile === 'sentinel' ? 1 : 2) * heartbeat)
 }
 
-/** Without pre-vote, a follower's failed candidacy still deposes the leader, who then needs a new election. */
+/**
+ * Explains why a stalled leader cannot be replaced if an election needs every vote. It does not apply without pre-vote,
+ * where a follower's failed candidacy still deposes the leader and forces a new election.
+ */
 function whyNoElection({ nodes, preVote, profile, votesNeeded }: ClusterParams): string | undefined {
   if (profile === 'sentinel' || votesNeeded < nodes || (nodes > 1 && !preVote)) return undefined
   return 'An election needs every member’s vote, so none can replace a stalled leader. No write succeeds until it is back.'
@@ -38,11 +41,13 @@ export const breakingPoints: LabBreakingPoints<ClusterParams> = {
       circumstances: ['latency', 'nodes'],
       whyNot: whyNoElection,
       range: (values) => [values.electionTimeout / 20, 10 * longestTimeoutOf(values)],
-      // Consul's followers check periodically, so the simulated ones can take twice as long to notice.
+      // Consul's followers check for a leader only periodically, so in the simulation they can take up to twice the
+      // election timeout to notice a stall.
       isTie: (values, duration) =>
         duration >= shortestHarmfulStall(values) &&
         duration <= (values.periodicChecks ? 2 : 1) * values.electionTimeout,
-      // With a high latency, a simulated pre-vote can end after the leader is back, while real clusters still elect.
+      // Do not report a longer stall as safe. With a high latency, a simulated pre-vote can end after the leader is
+      // back, while a real cluster would still hold an election.
       maxHeld: shortestHarmfulStall,
       caveats: ({ electionTimeout, profile }) => [
         profile === 'consul' &&

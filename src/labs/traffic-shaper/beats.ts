@@ -125,7 +125,7 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
               'It **cannot help** packets that are lost on the way, outside its queues.',
           },
       ),
-      // The caption would tell this late, because it reports a burst or a backlog first.
+      // Check the state directly, because the caption reports a burst or a backlog first, and so shows starvation late.
       onState({ role: 'harm', row: 'signal' }, (run) => {
         const starvedClass = findStarvedClass(run.world, run.params, run.now)
         // Packet loss alone can starve a sender that slows down for it, but not the video.

@@ -22,7 +22,7 @@ export type ParsedScaledObject =
 /** KEDA's default `maxReplicaCount`. */
 const DEFAULT_MAX_REPLICAS = 100
 
-/** Every result depends on one of these settings, so blocking them withholds all results. */
+/** Every breaking point depends on one of these settings, so marking them as unreadable withholds all results. */
 const FLEET = ['minInstances', 'maxInstances']
 
 /** The keys under which scalers take their target. */
@@ -97,7 +97,7 @@ function parseTrigger(fields: unknown, path: string, manifest: ManifestReader): 
   // Unlike an object's metadata, a trigger's holds settings, so its unconsumed keys are listed.
   for (const notice of result ? metadata.finish() : metadata.notices) manifest.addNotice(notice)
   if (result) return result
-  // An ignored trigger can ask for more pods than the others do.
+  // Report a trigger that was not imported as unreadable, because it could ask for more pods than the others do.
   const problem = `${path} (${type}) ${describeUnread(type, metadata)}`
   manifest.addNotice(unreadableValue({ problem, settings: ['hpaOnRequests'] }))
   return undefined

@@ -177,7 +177,10 @@ function containersOf(workload: Fields | undefined): readonly unknown[] {
 const findRequest = (container: unknown, resource: string): string | undefined =>
   ['requests', 'limits'].find((key) => fieldOf(container, 'resources', key, resource) !== undefined)
 
-/** Returns whether the containers request what the utilization targets refer to, or undefined if that is not shown. */
+/**
+ * Returns whether the containers have the resource requests that the HPA's utilization targets need, or undefined if
+ * the manifests do not say.
+ */
 function classifyRequests(scaler: Fields, { metrics }: HpaSpec, workload: Fields | undefined) {
   const containers = containersOf(workload)
   const resources = metrics.flatMap((metric) =>

@@ -143,7 +143,7 @@ function putRules(
   const pods = first('Pods')
   if (policies.length > (percent ? 1 : 0) + (pods ? 1 : 0))
     settings.block(
-      // Only with Min can an ignored policy slow a scale-up. No result depends on the size of a scale-down step.
+      // An ignored policy can slow a scale-up only with `selectPolicy: Min`. No result depends on scale-down policies.
       direction === 'Up' && select === 'Min' ? ['hpaUpPods', 'hpaUpPercent'] : [],
       `scale${direction}: only the first policy of each type was imported.`,
     )

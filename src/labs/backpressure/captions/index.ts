@@ -53,7 +53,7 @@ const losses = [
   outbound.overloaded,
 ]
 
-/** From this wait on, the queue is no longer healthy, unless that is less than `NOTABLE_TURNS` service times. */
+/** The wait from which the queue counts as unhealthy, unless it is shorter than `NOTABLE_TURNS` service times. */
 const NOTABLE_WAIT: Millis = 1000
 const NOTABLE_TURNS = 10
 /** From this wait on, the depth alone understates the harm. */

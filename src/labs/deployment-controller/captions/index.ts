@@ -39,7 +39,9 @@ const UNHEALTHY_ERROR_RATE = 0.05
 /** How long a caption reports requests that a release made fail. Releases play at ten times real speed or more. */
 const HARM_NOTICE_SECONDS = 15
 
-/** The count covers the whole run, including overload, so a pipeline does not show it. */
+/**
+ * `hurt` counts affected requests over the whole run, including those from overload, so a pipeline's caption omits it.
+ */
 type Affected = Numbers<'hurt'> & { readonly isPipeline: boolean }
 type Canary = Numbers<'canaryVersion' | 'canaryShare'> & Affected & { readonly isHealthy: boolean }
 /** Set where a canary without a router gets a share of the traffic that differs from its weight. */

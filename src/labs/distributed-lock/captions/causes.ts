@@ -29,7 +29,7 @@ export function listCauses(effect: string, setback: Setback | undefined): readon
   const clauses: Readonly<Record<Obstacle, string>> = {
     crash: 'it crashed',
     lateRelease: 'a late release from another client freed it',
-    // A further pause can still prolong it.
+    // Say "at least", because another pause can still prolong this one.
     pause: `a pause of at least ${formatDuration(setback.pauseLength)} had stopped it`,
     partition: 'a partition cut it off from the service',
     messageFault: `its ${messageNouns[setback.faultedKind]} was dropped or delayed`,

@@ -71,7 +71,9 @@ export function recordDecision(
   if (now - stats.since < params.window) recordSpanningPeak(world, lane, now - params.window)
 }
 
-/** Counts a window that spans a restart of the statistics, so that a change of settings hides no peak. */
+/**
+ * Records the calls allowed in a window that spans a reset of the statistics, so that changing a setting hides no peak.
+ */
 function recordSpanningPeak({ earlierStats, stats, totals }: LimiterWorld, lane: number, from: Millis): void {
   if (earlierStats.length === 0) return
   const units = earlierStats.reduce((sum, each) => sum + countAllowedAfter(each, lane, from), 0)

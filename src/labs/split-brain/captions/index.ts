@@ -57,7 +57,10 @@ const deposed = inPast(
   ),
 )
 
-/** A disk blocks its node because of a fault, or because its pending writes, even a single one, take too long (`isSaturated`). */
+/**
+ * Says why a node sends no heartbeats: a fault has stalled its disk, or its pending writes, even a single one, take too
+ * long (`isSaturated`).
+ */
 export const describeSilence = (name: string, isSaturated: boolean): string =>
   `${name}${isSaturated ? ' **waits for its disk** to finish writing' : '’s **disk is stalled**'}, so it sends no heartbeats.`
 

@@ -49,7 +49,7 @@ function explainMassExpiry({ now, world: { cache, rules } }: HerdRunState): Reas
 /** Blames a recently failed refresh, and what brought readers during the latest one. */
 function blame(effect: string, run: HerdRunState, { findEarlier, paramsAt, present }: HerdWhyContext) {
   const { crowdAt, queries, refreshFailure, rules, running, trace } = run.world
-  // A query keeps the recompute time with which it began, and the readers may since have left.
+  // Use the settings from when the refresh began: its query keeps that recompute time, and readers may since have left.
   const first = findEarlier([read.queries], ({ time }) => time === trace.herd.from)
   const begun = rowsOf(running, 0)
     .slice(0, 1)
