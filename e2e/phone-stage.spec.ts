@@ -69,6 +69,18 @@ test('in landscape, a comparison shows a whole picture and the verdict', async (
   await expectWhole(page, ['.without-picture:last-child .view-pane', '.comparison-sentence'])
 })
 
+test('a link with fencing off shows its whole note, and its comparison a whole picture', async ({ page }) => {
+  const say = encodeURIComponent('This is how we lost the invoice on Tuesday. Look at client 1.')
+  await openAt(page, `/distributed-lock/play?acts=12400:fencing=none;13400:pause&say=${say}`, 17_100)
+  await expectWhole(page, [...FIGURES, '.received-summary', '.received-buttons'])
+  await page.getByRole('combobox', { name: 'Fencing token check' }).selectOption('published')
+  await button(page, 'Compare settings').tap()
+  await page.locator('.comparison-sentence[data-kind]').waitFor()
+  const picture = page.locator('.without-picture').first()
+  const top = async (part: string): Promise<number> => (await picture.locator(part).first().boundingBox())!.y
+  await expect.poll(async () => (await top('h2:text("Lock service")')) - (await top('.scene'))).toBeGreaterThan(-1)
+})
+
 test('a received link shows both figures and the sender’s setting, also beside a notice', async ({ page }) => {
   await openAt(page, '/distributed-lock/play?acts=2050:ttl=5000&say=A%20long%20TTL', 6100)
   await expectWhole(page, [...FIGURES, '.received-message', '[data-param="ttl"] .control'])

@@ -58,7 +58,7 @@ export default function View({ compact, data, moment, params, playing, speed }: 
             {!note && <MarkerKey height={size.height} width={size.width} />}
             {note && (
               <Place
-                box={[0, size.height - 22, size.width]}
+                box={[0, size.height - 18, size.width]}
                 className="lock-note"
                 tone={late || staleWrite?.accepted !== false ? 'failed' : 'caution'}
                 object={late ? 'late-message' : 'stale-write'}

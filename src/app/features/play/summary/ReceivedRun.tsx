@@ -83,7 +83,7 @@ export function ReceivedRun({ lab, message, scenario, otherRun }: ReceivedScenar
   const style = useCompareInView(offer)
   useEffect(() => (scenario.acts.length > 0 ? watchForIncidentEnd() : undefined), [scenario])
   return (
-    <div className="scenario-summary hint-box received-run">
+    <div className="scenario-summary hint-box received-run received-link">
       <div className="play-hint">
         {message && <h3 className="received-message">{`“${message}”`}</h3>}
         <p id="play-hint-text" className="received-summary">
