@@ -131,6 +131,17 @@ test('the system view collapses before the diagram and can be reopened', async (
   await expect(page.locator('.overview-system .view-pane')).toBeVisible()
 })
 
+test('the notice that fencing is off leaves a low window its picture', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 620 })
+  await openAt(page, '/distributed-lock/play', 3000)
+  await page.getByRole('combobox', { name: 'Fencing token check' }).selectOption('none')
+  await expect(page.locator('.off-notice')).toBeVisible()
+  await expect(page.locator('.guide')).toBeVisible()
+  // The picture shrinks or collapses a frame after the notice appears.
+  await expect.poll(async () => (await page.locator('.overview-system').boundingBox())!.height).toBeLessThan(160)
+  await expect(page.locator('.overview-system .view-pane')).toBeVisible()
+})
+
 test('during Compare settings, Export uses the settings of your run', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 9000)
   await compareSettings(page)
