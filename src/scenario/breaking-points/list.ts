@@ -32,8 +32,9 @@ function rank({ assumed, result }: ListedResult): number {
 }
 
 /**
- * Merges several labs' results. Those decided by the file's own values come first, and those that rest on an assumed
- * dependency come last among the applicable ones. Within a group, labs keep their order, and smaller margins lead.
+ * Merges several labs' breaking points. Those decided by the file's own values come first, and those that rest on an
+ * assumed dependency come last among the applicable ones. Within each group, every lab's results keep their order, and
+ * smaller safety margins come first.
  */
 export function mergeResults<Listed extends ListedResult>(byLab: readonly (readonly Listed[])[]): readonly Listed[] {
   return byLab

@@ -96,8 +96,8 @@ export const isLessWorse = ({ range: [mildest, harshest] }: Pick<BreakingPointRe
   harshest < mildest
 
 /**
- * Returns the user's own value if it is beyond the passing one. It is undefined if that value or the result rests on
- * one of the `assumed` settings, because the excess then says nothing about the user's system.
+ * Returns the user's own value if it exceeds the last safe one. Returns undefined if that value or the result depends
+ * on one of the `assumed` settings, because the excess then says nothing about the user's system.
  */
 export function findExcess(result: BreakingPointResult, assumed: readonly string[]): number | undefined {
   const { decidedBy, dependsOn, exceededBy, quantity } = result

@@ -14,7 +14,7 @@ export const toTestOptions = (key: string, tested: FailingValue, own: ParamValue
   assumed: assumed.join(),
 })
 
-/** Reads the link option `own`. It ignores what is not a valid value of one of the lab's settings. */
+/** Reads the link option `own`, the sender's settings that a test run overrides. Invalid entries are ignored. */
 export const parseOwnSettings = (lab: AnyLab, text: string): ParamValues =>
   Object.fromEntries(
     Object.entries(parseRecord(text)).flatMap(([name, written]) => {

@@ -44,8 +44,8 @@ export function planTestRun(
 }
 
 /**
- * Plans the control of a test run: the same run without its fault, which must meet none of its failures or harms.
- * `calmValue` is the value at which a varied setting is no fault.
+ * Plans a control run: a test run without its fault, in which none of the test's failure or harm conditions may be met.
+ * `calmValue` is a harmless value for the setting that the search varies.
  */
 export function planControl(point: BreakingPoint, testRun: PlannedTestRun, calmValue: number): PlannedTestRun {
   const { quantity } = point

@@ -57,7 +57,7 @@ async function readChosen(
   return entry ? importText(await loadMechanismImporters(lab), text, entry.name) : []
 }
 
-/** Returns why a lab's results stay out of a file's list, if all that it read is about another workload. */
+/** Returns why a lab's results are not listed for a file, if the lab read only workloads other than the main one. */
 function describeOtherWorkload(lab: AnyLab, reads: readonly TextImport[] | ImportError): string | undefined {
   if ('failed' in reads || reads.length === 0 || !reads.every(({ workload }) => workload?.isMain === false))
     return undefined
@@ -67,14 +67,16 @@ function describeOtherWorkload(lab: AnyLab, reads: readonly TextImport[] | Impor
   )
 }
 
-/** Returns why a lab's results stay out of the list for a text in which the user chose no entry, if they do. */
+/**
+ * For a text in which the user chose no entry, returns why a lab's results are not listed, or undefined if they are.
+ */
 export const explainOtherWorkload = async (lab: AnyLab, text: string): Promise<string | undefined> =>
   describeOtherWorkload(lab, await readChosen(lab, text))
 
 /**
- * Imports a text into each lab that can read it. Also returns the error of each lab that recognises but rejects it.
- * A lab that reads only another workload is left out if one of these labs, or the caller (`isMainRead`), reads the main
- * one.
+ * Imports a text into each lab that can read it. Also returns the error of each lab that recognises but rejects it. A
+ * lab that can read only a secondary Kubernetes workload is left out, if one of these labs or the caller (`isMainRead`)
+ * reads the main one.
  */
 export async function importIntoLabs(
   labs: readonly AnyLab[],
