@@ -76,7 +76,10 @@ async function describeUnread(input: string, labs: readonly AnyLab[]): Promise<s
   return `${input}: ${reason || `No lab with breaking points reads this file. ${advice}`}`
 }
 
-/** Returns why a lab's results stay out of the list, if the inputs name no entry and it read another workload. */
+/**
+ * Returns why a lab's results are not listed: the user named no entry, and the lab can read only a Kubernetes workload
+ * other than the file's main one.
+ */
 async function explainLeftOut(inputs: readonly string[], lab: AnyLab): Promise<string | undefined> {
   if (inputs.some((input) => splitImport(input).wanted !== undefined)) return undefined
   return explainOtherWorkload(lab, joinFiles(readLabFiles(inputs, await loadImporters(lab))))
