@@ -175,7 +175,7 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
               }),
       ),
       onEvent([condition.collapses], { role: 'harm', object: 'failed' }, ({ answered }, run) => ({
-        title: 'Most requests stopped succeeding.',
+        title: 'Most requests are not succeeding.',
         text:
           `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded so far.` +
           explainCollapse(run),
