@@ -25,7 +25,7 @@ import { COMPARABLE, measureShare, withContributor } from './shares.ts'
 export const MIN_ADDED = 0.25
 /** A control is negligible if its harm is at most this fraction of the most harmful control's. */
 const NEGLIGIBLE = 0.05
-/** A replay with this multiple of the run's harm is no account of that run. */
+/** A replay with more than this multiple of the run's harm is too different from the run to explain it. */
 const FAR_MORE = 4
 /**
  * If there is another cause, load is blamed too only if it rose by more than this factor, or if its harm exceeds this
@@ -45,8 +45,9 @@ export const weigh = ({ actual, without }: ReplaySet, criterion: Criterion, remo
   findRemovedShare(criterion, actual, without(removal))
 
 /**
- * Whether a fault is older than the replays, as is another that is over and that the lab blames first. Replays cannot
- * undo what that one left behind, so they would find only the fault that they can still end.
+ * Whether a fault began before the replays do, and so did a rival: an action that has since ended and that the lab's
+ * own rules blame first. Replays cannot undo the rival's lasting effects, so they would blame only the fault that they
+ * can still end.
  */
 function hasUntestableRival(replays: ReplaySet, uses: ControlUses): boolean {
   const { controls, firstAct, suspects } = replays
@@ -56,8 +57,9 @@ function hasUntestableRival(replays: ReplaySet, uses: ControlUses): boolean {
 }
 
 /**
- * Lists the controls that can be blamed. Leaving out a button such as Restore makes its fault endless, which can hide
- * any other harm. Such a button, or a fault with an untestable rival, is included only if the lab blames it.
+ * Lists the controls that replays may blame. Replaying without a button such as Restore makes its fault endless, which
+ * can hide any other harm. Such a button, or a fault for which `hasUntestableRival` holds, is included only if the
+ * lab's own rules blame it.
  */
 function listBlamable(replays: ReplaySet): readonly ControlUses[] {
   const endsFault = (uses: ControlUses): boolean =>
@@ -85,9 +87,7 @@ function isChanceOfLoad(replays: ReplaySet, criterion: Criterion, acts: ControlU
   return measureShare(replays, criterion, { acts }) <= CHANCE_MARGINS * margin
 }
 
-/**
- * Whether a control's actions alone, without the others, cause any of the effect near the time that is being explained.
- */
+/** Whether a replay with only this control's actions still shows the effect near the time that is being explained. */
 function hasEffectAlone(replays: ReplaySet, criterion: Criterion, uses: ControlUses): boolean {
   const [alone, undisturbed] = [allBut(replays, uses), allBut(replays)].map((removal) => replays.without(removal))
   return findRemovedShare({ ...criterion, periods: ['around'] }, alone, undisturbed) >= MAJORITY
@@ -95,8 +95,8 @@ function hasEffectAlone(replays: ReplaySet, criterion: Criterion, uses: ControlU
 
 /**
  * Whether a past fault only appears to be a necessary cause, because removing it changes later random draws. This is
- * assumed if the lab does not blame that fault, but blames an ongoing one that alone causes most of the effect. If the
- * past fault alone causes no effect, it is enough that the ongoing one alone causes some.
+ * assumed if the lab's own rules do not blame that fault, but blame an ongoing one that alone causes most of the
+ * effect. If the past fault alone causes no effect, it is enough that the ongoing one alone causes some.
  */
 function isChanceOfPast(
   replays: ReplaySet,
@@ -142,7 +142,8 @@ export function listSufficient(replays: ReplaySet, criterion: Criterion): readon
   const sufficient = rankControls(replays, criterion).filter((uses) => {
     if (wasMasked(replays, uses)) return false
     const others = allBut(replays, uses)
-    // As for a second cause, a replay with far more harm shows what the other actions prevented, not what happened.
+    // If this action alone does far more harm than the run had, its replay shows what the other actions prevented, not
+    // what happened.
     const [alone = 0, own = 0] = [without(others), replays.actual].map((run) => run?.total[criterion.key])
     if (isHarm(criterion.figure) && alone > FAR_MORE * own && weigh(replays, criterion, { acts: uses }) <= 0)
       return false
@@ -358,8 +359,8 @@ function weighSecondCause(
 }
 
 /**
- * Whether the actions together, apart from `kept`, made nothing worse for callers. A rise from 1 failure to 3 returns
- * false: it is too small to blame on them, but too large a share to call them harmless.
+ * Whether the user's actions together, apart from `kept`, made nothing worse for callers. A rise from 1 failure to 3
+ * returns false: it is too small to blame on the actions, but too large a fraction to call them harmless.
  */
 export function isHarmless(replays: ReplaySet, criteria: readonly Criterion[], kept?: ControlUses): boolean {
   const { actual, lab, without } = replays
@@ -376,7 +377,7 @@ export function isHarmless(replays: ReplaySet, criteria: readonly Criterion[], k
 
 /**
  * Lowers each metric's noise margin to 1 if no action has been blamed yet, as even a small harm is then worth
- * reporting. Of unserved requests, only the failures get that margin, because one request in flight is no harm.
+ * reporting. For unserved requests, only those that failed get that margin, because one request in flight is no harm.
  */
 export function relaxMargins(criteria: readonly Criterion[], { controls }: ConfirmedCauses): readonly Criterion[] {
   if (controls.length > 0) return criteria
