@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { trafficShaper as lab } from '../../../src/labs/traffic-shaper/lab.ts'
 import { askWhy, openPlay } from '../../explain/play.ts'
+import { readLinkTexts } from '../link-texts.ts'
 import { readToldText } from '../told-text.ts'
 
 test.each([
@@ -23,4 +24,16 @@ test.each([
 ])('mislabelling is named beside the starved video %s', async (_, acts) => {
   const told = await readToldText(`#/traffic-shaper/play?acts=${acts}&at=6000`)
   expect(told).toMatch(/“Video” traffic is \W*starved[^.]*\. Mislabelled traffic is queued as voice/)
+})
+
+test('the caption, the story and Why agree that loss degrades calls whose delay is within the limit', async () => {
+  const { caption, outcome, why } = await readLinkTexts(
+    '#/traffic-shaper/play?v=2&s=2&acts=3058:shapedTo=0.77;3180:shapedTo=0.53;3293:shapedTo=0.4;4118:uploads=1;' +
+      '4290:uploads=2;4403:uploads=4;4503:uploads=6;4669:uploads=8;4805:uploads=9;4963:uploads=10;6017:mislabel;' +
+      '8367:lostOnWay=0.006;8518:lostOnWay=0.024;8638:lostOnWay=0.048;8798:lostOnWay=0.074;8927:lostOnWay=0.098;' +
+      '9037:lostOnWay=0.116;9179:lostOnWay=0.122&at=15033&end',
+  )
+  expect(outcome.text).toContain('too many of their packets were lost')
+  expect(caption.text).toContain('by packet loss')
+  expect(why).toContain('a good call needs 4. You raised “Packet loss”')
 })

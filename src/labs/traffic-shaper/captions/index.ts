@@ -2,6 +2,7 @@ import { sum } from '../../../base/math.ts'
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import { type CaptionOf, type CaptionTone, defineCaption, inPast, joinCaptions } from '../../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { DEGRADED_DELAY, GOOD_MOS } from '../../../engines/call-quality.ts'
 import { type Bucket, tokensOf } from '../../../engines/scheduling/bucket.ts'
 import { queuedPackets } from '../../../engines/scheduling/router.ts'
 import { MAX_WINDOW } from '../../../engines/window-sender.ts'
@@ -238,7 +239,9 @@ function describeTraffic(run: ShaperRunState): ShaperStatus {
   const capacity = drainSpeed(values)
   const starvedClass = findStarvedClass(world, values, now)
   if (starvedClass) return starved({ areCallsGood, starvedClass }, sent)
-  const isByLoss = callP99 < 50 && rateOf(world.flows.dropped, CALLS, areCallsGood ? 3000 : 1000, now) > 0
+  // A delay within the limit barely lowers the score, so only loss can have pushed it below the minimum.
+  const isDelayHarmless = world.calls.quality < GOOD_MOS ? callP99 <= DEGRADED_DELAY : callP99 < 50
+  const isByLoss = isDelayHarmless && rateOf(world.flows.dropped, CALLS, areCallsGood ? 3000 : 1000, now) > 0
   if (!areCallsGood || (isByLoss && findRecent(run, RECOVERY_WINDOW, quality.recovers)))
     return degraded(
       { areCallsGood, callP99, quality: world.calls.quality, isByLoss },
