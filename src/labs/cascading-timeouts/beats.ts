@@ -37,8 +37,8 @@ const faults: Readonly<Record<Exclude<Fault, 'stopped'>, string>> = {
 }
 
 /**
- * Gives the reason for a failed request, from the faults that affected calls while its user can have been waiting. An
- * outage outranks the rest. Of several other candidates it names none, because the model does not record which decided.
+ * Gives the reason for a failed request, from the faults that struck while its user could have been waiting. An outage
+ * takes precedence. If there are several other faults, it names none, because the model does not record which decided.
  */
 function describeFailure(run: Run): string {
   const { now, params: values, world } = run

@@ -118,7 +118,7 @@ const outcomes: Outcomes<typeof params, LockWorld, LockStatus> = {
         'The lock outlasted the pause.',
         'The pause ended **before the TTL** ran out, so the holder kept its lock.',
       )
-    // The status is calm between two expiries, however often they recur.
+    // The status looks healthy between two expiries, however often they recur, so check the totals too.
     const lost = run.world.totals.falseExpiries - run.before.totals.falseExpiries
     if (lost > 1)
       return tell(run, 'Locks were lost while in use.', describeTotal(run, lost, 'locks', 'been **lost while in use**'))

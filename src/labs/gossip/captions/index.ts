@@ -125,8 +125,7 @@ function findObstacle({ params: values, world }: GossipRunState, phase: Progress
 function describeCluster(run: GossipRunState): ClusterStatus {
   const { latest, params: values, world } = run
   const { complete, replicas, round, rumor } = world
-  // A run that has just restarted begins its first rumor in the same instant, so no other sentence flashes up
-  // before it.
+  // The first rumor begins at time 0, so count it as spreading then. Otherwise another caption would flash up first.
   const isStarting = values.rumors && run.now === 0
   const activity = isStarting || rumor.infective > 0 || world.inFlight > 0 ? 'spreading' : 'stopped'
   const phase = complete === NEVER ? activity : 'complete'
