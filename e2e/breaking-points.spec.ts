@@ -197,6 +197,29 @@ test('an entered load and a changed setting reach the results of the other labs'
   await expect(errors).toContainText('the arrival rate of 12/s')
 })
 
+test('Reset restores the file’s value, and a change stays in reach from another lab', async ({ page }) => {
+  await importText(page, 'rate-limiting', `${NGINX}\nlocation / { proxy_pass http://app; proxy_read_timeout 5s; }`)
+  await button(page, 'Pause').click()
+  const capacity = page.locator('[data-param="capacity"]').first()
+  const enter = async () => {
+    await capacity.getByRole('textbox').fill('50')
+    await capacity.getByRole('textbox').press('Enter')
+  }
+  await expect(capacity.getByRole('textbox')).toHaveValue('201')
+  await expect(capacity.getByRole('button', { name: /^Reset/ })).toHaveCount(0)
+  await enter()
+  await capacity.getByRole('button', { name: /^Reset/ }).click()
+  await expect(capacity.getByRole('textbox')).toHaveValue('201')
+  await enter()
+  await expect(result(page, 'How large may a burst be?')).toContainText('up to 50 calls')
+  await result(page, 'How slow may a response be?').getByRole('button', { name: 'Show it break' }).click()
+  await button(page, 'Back to the breaking points').click()
+  await expect(finished(page)).toContainText('1 setting differs from your file in another lab.')
+  await button(page, 'Open Rate limiting').click()
+  await button(page, 'Export changes').click()
+  await expect(page.getByRole('dialog')).toContainText('burst=49')
+})
+
 test('a question that is answered in another lab is in view on a phone', async ({ page }) => {
   await importText(page, 'health-checks', OUTLIERS.replace(' 5,', ' $N,'), /^Import health checks/)
   await page.setViewportSize({ width: 390, height: 664 })

@@ -187,7 +187,7 @@ export default function BreakingPoints({ lab }: { readonly lab: AnyLab }) {
         ))}
       </ul>
       <SearchStatus />
-      <ExportOffer lab={lab} />
+      <ExportOffer lab={lab} listed={shown} />
     </div>
   )
 }

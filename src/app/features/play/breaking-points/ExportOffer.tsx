@@ -1,21 +1,44 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { listChangedSettings } from '../../../../scenario/config/edit/changed-settings.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
-import { useImportedConfig } from '../../../state/page/imported-config.ts'
+import { findImportedConfig, useImportedConfig } from '../../../state/page/imported-config.ts'
 import { selectOwnSettings } from '../../../state/page/shown-breaking-point.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { type ListEntry, openInItsLab } from './listed-runs.ts'
 
-/** Offers Export once a setting differs from the imported configuration. */
-export function ExportOffer({ lab }: { readonly lab: AnyLab }) {
+const describeChanges = (count: number): string =>
+  `${count === 1 ? '1 setting differs' : `${count} settings differ`} from your file`
+
+/**
+ * Offers Export once a setting differs from the imported configuration. Export covers only the open lab, so a change
+ * in the lab of another `listed` result gets a button that opens that lab.
+ */
+export function ExportOffer({ lab, listed }: { readonly lab: AnyLab; readonly listed: readonly ListEntry[] }) {
   const settings = useImportedConfig()?.settings ?? {}
   const count = useSession((session) => listChangedSettings(lab, settings, selectOwnSettings(session) ?? {}).length)
-  if (count === 0) return null
+  const elsewhere = [...new Map(listed.map((entry) => [entry.lab.id, entry]))].flatMap(([id, entry]) => {
+    const { length } = listChangedSettings(entry.lab, findImportedConfig(id)?.settings ?? {}, entry.scenario.params)
+    return id !== lab.id && length > 0 ? { entry, length } : []
+  })
+  if (count + elsewhere.length === 0) return null
   return (
-    <div className="breaking-points-search breaking-points-export">
-      <p>{count === 1 ? '1 setting differs' : `${count} settings differ`} from your file.</p>
-      <button type="button" className="button small" onClick={() => openDialog({ shown: 'export' })}>
-        Export changes
-      </button>
+    <div className="breaking-points-export">
+      {count > 0 && (
+        <div className="breaking-points-search">
+          <p>{describeChanges(count)}.</p>
+          <button type="button" className="button small" onClick={() => openDialog({ shown: 'export' })}>
+            Export changes
+          </button>
+        </div>
+      )}
+      {elsewhere.map(({ entry, length }) => (
+        <div key={entry.lab.id} className="breaking-points-search">
+          <p>{describeChanges(length)} in another lab.</p>
+          <button type="button" className="button small" onClick={() => void openInItsLab(entry)}>
+            Open {entry.lab.title}
+          </button>
+        </div>
+      ))}
     </div>
   )
 }

@@ -2,20 +2,26 @@ import { rememberLast } from '../../../../base/remember.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../../contract/param.ts'
 import { PLAY } from '../../../../contract/play.ts'
+import { selectReceivedScenario } from '../../../state/page/received.ts'
 import { useTaskOpening } from '../../../state/session/design-opening.ts'
 import { useShownParams } from '../../../state/session/displayed-run.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { type Session, useSession } from '../../../state/session/session.ts'
 
 interface EditedSettings {
   readonly values: ParamValues
-  /** What a control resets to: the values of the lesson step, task or preset. */
+  /** What a control resets to: the values of the lesson step, task, import or preset. */
   readonly baseline: ParamValues
 }
 
 /** Every group of controls asks for these. */
 const presetParamsOf = rememberLast(getPresetParams)
+
+function selectImportedParams(session: Session): ParamValues | undefined {
+  const received = selectReceivedScenario(session)
+  return received?.imported ? received.given : undefined
+}
 
 /** Returns the current settings of the user's run. */
 export function useSettings(lab: AnyLab): EditedSettings {
@@ -23,7 +29,8 @@ export function useSettings(lab: AnyLab): EditedSettings {
   const presetVersion = useSession((state) => state.presetVersion)
   const stepParams = useLesson((state) => state.active?.initial)
   const taskParams = useTaskOpening(({ params }) => (preset === PLAY ? params : undefined))
-  const baseline = stepParams ?? taskParams ?? presetParamsOf(lab, preset, presetVersion)
+  const given = useSession((state) => (preset === PLAY ? selectImportedParams(state) : undefined))
+  const baseline = stepParams ?? taskParams ?? given ?? presetParamsOf(lab, preset, presetVersion)
   const values = useShownParams() ?? baseline
   return { values, baseline }
 }
