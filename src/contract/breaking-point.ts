@@ -258,6 +258,4 @@ export const arrivalsForErrors = ({ arrivalRate, arrivals, serviceTime, workers 
 
 /** Returns the caveat that names what a test of scattered connection errors assumes about their order. */
 export const describeErrorOrder = (load: BackendLoad): string =>
-  arrivalsForErrors(load) === 'poisson'
-    ? 'It assumes independent errors and random arrivals.'
-    : 'It assumes independent errors that return at once, and evenly spaced calls.'
+  `It assumes independent errors${arrivalsForErrors(load) === 'poisson' ? ' and random arrivals' : ''}.`
