@@ -57,7 +57,8 @@ export function Backend({ allowed, isShort, isSmall = false, other, otherAllowed
   const own = burst > 0 ? 'limit' : 'rate limit'
   const limit = most < bound ? borrowed : own
   const mark = isLimiting ? limit : 'limit (off)'
-  const isOver = hasLimit && (received > most || (peak > most && now - peakAt < window))
+  // The peak restarts with the settings, so calls that were allowed under earlier ones do not break this limit.
+  const isOver = hasLimit && peak > most && (received > most || now - peakAt < window)
   return (
     <ServiceBox
       title="Backend"
@@ -81,7 +82,7 @@ export function Backend({ allowed, isShort, isSmall = false, other, otherAllowed
       {(showsPeak || (limits.length === 0 && !isSmall)) && (
         <Total>
           <span>
-            Peak: {formatNumber(peak)} in {formatDuration(window)}
+            Peak: {formatNumber(Math.max(peak, count))} in {formatDuration(window)}
           </span>
         </Total>
       )}
