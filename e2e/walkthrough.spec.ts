@@ -30,7 +30,7 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
     await expect(page.locator(mark)).toBeVisible()
   await expectAccessible(page)
   await page.keyboard.press('End')
-  await expect(sentence).toContainText(/calls succeeded instead of .* In return/)
+  await expect(sentence).toContainText(/calls succeeded instead of .* retry storm.* This counts up to/)
   await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([/Shared run/, /Without the breaker/])
   await expect(page.locator('[data-chart="gain"]')).toContainText('Successful calls')
   await button(page, 'Share').click()

@@ -283,6 +283,8 @@ function* listWordings(pair: Case, reason: Reason | undefined, { previous }: Wor
     // downside.
     const leads = reason.kind === 'gain' ? [] : [word('lead')]
     for (const sentence of [...wholes, ...losses, ...leads]) yield addReason(sentence, reason)
+    // Without room for its reason, a harm is still told by its loss, and not by a lesser gain.
+    yield* losses
   }
   for (const length of LENGTHS) {
     // If there is no room for the downside anyway, the reason for a gain may still fit.

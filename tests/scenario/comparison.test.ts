@@ -246,3 +246,9 @@ test('a verdict that begins with a loss has no gain, although a lesser metric im
     hasGain: false,
   })
 })
+
+test('a harm whose reason does not fit is told by its loss', () => {
+  const fits = (text: string): boolean => !text.includes('Price.') && text.length < 40
+  const { text } = explain(WITHOUT, { failed: [1, 9], rejected: [5, 0] }, { declared: PRICE, fits })
+  expect(text).toBe('With it, 5 rejected instead of 0.')
+})

@@ -14,7 +14,7 @@ export const comparison: LabComparison<typeof params> = {
     had(({ mislabelled }) => mislabelled === 'uploads') &&
     own['video']! < STARVED_SHARE * other['video']! &&
     own['degraded']! > other['degraded']! / 2 && [
-      'Priorities trust each packet’s mark, so mislabelled uploads starved the video.',
+      'Priorities trust packet marks, so mislabelled uploads starved the video.',
       'video',
     ],
 }
