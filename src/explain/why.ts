@@ -169,6 +169,13 @@ function* findFurtherSetting(
   return named.some((name) => name in (setting?.set ?? {})) ? undefined : setting
 }
 
+/** A setting is replayed only until the run recovered. Returns ` up to 01:42.0` if that leaves out later actions. */
+function limitReplay({ history }: RecordedRun, incident: Incident | undefined): string {
+  const end = incident?.harm?.calm?.time
+  const lastAct = history.acts[history.events.length - 1]
+  return end !== undefined && lastAct && lastAct.at > end ? ` up to ${formatEventTime(end)}` : ''
+}
+
 /**
  * Gives the recorded reason for the event that was asked about, such as `2 probes succeeded, so the breaker closed.`,
  * and the recorded cause of the harm, such as `Calls failed because the backend was down.`
@@ -280,7 +287,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
     setting: setting?.text?.replaceAll('**', ''),
     replayedSetting:
       setting && !setting.text
-        ? `With ${nameReplayedSettings(lab, setting)}, a replay avoids most of the harm.`
+        ? `With ${nameReplayedSettings(lab, setting)}, a replay avoids most of the harm${limitReplay(recorded, incident)}.`
         : undefined,
   })
   const named = told.second && !composed.includes(told.second) ? causes.controls : listNamedUses(causes)

@@ -125,6 +125,13 @@ test.each([
     /lowered “Clients” to 40\.$/,
   ],
   [
+    'says how far a replayed setting was tested, if later actions were not',
+    '#/oscillation/play?v=2&s=2&packed=VY5bCsJADEV3JHncJDMdXEzBIkK14J-7N7XTSj_PSW5uICoY7uPjdaWLNagV3ZGlwZgPptIcET7M' +
+      'y3i7Mgk1dyXuzJQcxXTnklyq1c6ycq2-59WpBaNGZyBZhfY51nlVwvBc3lPL85G_3KZ5_GR5ljFx5PObwWakROnGfwbIjm5sM1ZDTimEgrq' +
+      'RXEpTjP3UhWrg_53GRn6E6As&at=215154',
+    /With “Gain” at 80%, a replay avoids most of the harm up to 01:\d\d\.\d\./,
+  ],
+  [
     'does not blame the only old fault that replays can end',
     '#/api-gateway/play?v=2&s=2&arrivalRate=0.8&peakPeriod=100000&userRate=1&tryTimeout=10000&timeout=30000&ve' +
       'rifyCost=2&skew=600000&keysEvery=3000000&tokenLife=600000&openWait=30000&openWaitLongest=60000&baseEjecti' +
