@@ -43,8 +43,8 @@ test('a wrong verdict after a heal is put down to the partition', async () => {
 })
 
 test.each([
-  ['are on time in a run that begins with them', 'roundPeriod=5000&latency=2000&at=60000', false],
-  ['are overdue after a change to them', 'acts=1000:roundPeriod=5000&at=60000', true],
+  ['are on time in a slow network', 'roundPeriod=5000&latency=2000&at=60000', false],
+  ['are overdue in a fast network', 'roundPeriod=5000&at=60000', true],
 ])('rumors with long rounds %s', async (_, query, isOverdue) => {
   const { lab, scenario, time } = await openLink(`#/gossip/play?${query}`)
   const run = startRun(lab, scenario)

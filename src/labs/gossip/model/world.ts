@@ -128,8 +128,8 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   /** The median time of those that reached every node without losing a message, or NaN. */
   medianTime: Millis
   /**
-   * A rumor is due at every node after this long for each doubling of the cluster. It grows with the round period that
-   * the run began with, so that healthy rumors are on time, but those that a later change slows are not.
+   * A rumor is due at every node after this long for each doubling of the cluster. It grows only if the run begins
+   * with both long rounds and a slow network, so that a comparison which lengthens one of them shows the delay as harm.
    */
   readonly timePerDoubling: Millis
   /** The round in which the rumor converged. */
@@ -237,7 +237,7 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     outcomes: [],
     outcomeCount: 0,
     medianTime: NaN,
-    timePerDoubling: Math.max(1000, 2 * params.roundPeriod),
+    timePerDoubling: Math.max(1000, Math.min(2 * params.roundPeriod, 5 * params.latency)),
     hasOutcome: false,
     number: 0,
     source: 0,
