@@ -15,6 +15,7 @@ import type { FigureSample } from './caption-log.ts'
 import { chainOf } from './causal-chain.ts'
 import { introduce, type ToldActions, tellCauses } from './cause-text.ts'
 import type { Causes, Harm } from './counterfactual/causes.ts'
+import { blamesControl } from './counterfactual/replay-set.ts'
 import { findDecisiveArrow } from './design-arrow.ts'
 import { isCumulative } from './effect.ts'
 import { tellHarmReason } from './harm-reason.ts'
@@ -113,6 +114,15 @@ function areLongOver({ lab, run }: RecordedRun, { causes, episodes }: Investigat
   return causes.kind === 'plain' && named.length > 0 && named.every(isOver)
 }
 
+/**
+ * Whether the named actions added almost nothing to a harm that has another cause. Their sentence then begins with
+ * `Separately,`, or it would read as that cause.
+ */
+const areBesideCause = (recorded: RecordedRun, { cause, controls, negligibleControls = [] }: Causes): boolean =>
+  cause !== undefined &&
+  controls.length > 0 &&
+  controls.every((uses) => negligibleControls.flat().includes(uses[0]!) && !blamesControl(recorded, cause, uses))
+
 /** Returns the sentences that name the actions behind the harm, such as `You pressed “Take backend down”.` */
 function tellTestedActions(
   recorded: RecordedRun,
@@ -136,7 +146,7 @@ const listNamedUses = (causes: Causes): readonly ControlUses[] => [
 
 /**
  * Lists the faults and changes of load that still apply, apart from the controls that the explanation names. It does so
- * only if replays cannot clear them, because heavy load masks any fault or the replays were too short.
+ * only if replays cannot rule them out, because heavy load masks any fault or the replays were too short.
  */
 function listUnnamedInForce(
   recorded: RecordedRun,
@@ -280,10 +290,11 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const told = tellTestedActions(recorded, { ...investigation, causes: counted }, incident?.harm, query)
   const reasons = yield* tellReasons(recorded, investigation, question, toldArrow, incident)
   const isPast = question.caption && reasons.rule && areLongOver(recorded, investigation)
+  const link = isPast ? 'Earlier' : areBesideCause(recorded, causes) && 'Separately'
   const composed = composeAnswer({
     ...reasons,
     ...told,
-    harmful: isPast && told.harmful ? introduce('Earlier', told.harmful) : told.harmful,
+    harmful: link && told.harmful ? introduce(link, told.harmful) : told.harmful,
     setting: setting?.text?.replaceAll('**', ''),
     replayedSetting:
       setting && !setting.text

@@ -270,7 +270,7 @@ test.each<[string, string, Partial<Record<'caption' | 'story' | 'why', RegExp>>,
   [
     'a fault is not blamed for requests that the service time alone makes slow',
     'api-gateway/play?arrivalRate=0.8&tryTimeout=10000&timeout=30000&serviceTime=2000&acts=149280:break&at=158970',
-    { why: /slow because the work itself takes long/ },
+    { why: /Separately, you pressed “Break a backend”.*slow because the work itself takes long/ },
     /slow because backend/,
   ],
   [
