@@ -226,10 +226,10 @@ test.each([
   expect(describeTotal({ period: 'since this repair' }, count, 'calls', 'failed')).toBe(text),
 )
 
-test('a beat is found in its chapter, with its delay', () => {
+test('a beat is found in its chapter, with its time', () => {
   const beats = [beatAt(1049), beatAt(3500), beatAt(9000, '', 'outcome')]
   const chapter: Chapter = { heading: '', start: 1000, beats }
-  expect(beats.map((beat) => describeDelay(chapter, beat))).toEqual(['At once', '2.5 s later', 'By 00:09.0'])
+  expect(beats.map((beat) => describeDelay(chapter, beat))).toEqual(['At once', 'At 00:03.5', 'By 00:09.0'])
   expect([2, 3, 6].map((beat) => findChapterAt([chapter, chapter], beat))).toEqual([0, 1, 2])
   expect(findFirstBeat([chapter, chapter], 1)).toBe(3)
 })

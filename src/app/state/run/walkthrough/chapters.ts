@@ -1,9 +1,9 @@
 // Relates a story's chapters to the flat list of its beats, through which the walkthrough and a presentation move.
 import { sum } from '../../../../base/math.ts'
-import { formatEventTime, formatRoundedDuration } from '../../../../base/units.ts'
+import { formatEventTime } from '../../../../base/units.ts'
 import type { Beat, Chapter } from '../../../../worker/protocol.ts'
 
-/** A delay of fewer milliseconds would be rounded to none. */
+/** A beat within this many milliseconds of its action counts as immediate. */
 const AT_ONCE = 50
 
 /** Returns the index of a chapter's first beat among all beats. */
@@ -14,10 +14,9 @@ export const findFirstBeat = (chapters: readonly Chapter[], chapter: number): nu
 export const findChapterAt = (chapters: readonly Chapter[], beat: number): number =>
   chapters.filter((_, index) => findFirstBeat(chapters, index + 1) <= beat).length
 
-/** Says when a beat came in its chapter: "2 s later". */
+/** Says when a beat came: "At 00:03.5". A list of delays would read as if each counted from the one before. */
 export function describeDelay({ start }: Chapter, { position, role }: Beat): string {
   if (role === 'outcome') return `By ${formatEventTime(position.time)}`
   if (role === 'definition') return 'Meanwhile'
-  const delay = position.time - start
-  return delay < AT_ONCE ? 'At once' : `${formatRoundedDuration(delay)} later`
+  return position.time - start < AT_ONCE ? 'At once' : `At ${formatEventTime(position.time)}`
 }
