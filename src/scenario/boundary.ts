@@ -1,6 +1,5 @@
-// Finds where, in a list of values ordered from mild to severe, simulations stop passing and start failing. Breaking
-// points, symptoms and the builder's loads all search this way. It refers to values and to their repeated runs by
-// index, and simulates nothing itself.
+// Finds where, in a list of values ordered from mild to severe, simulations stop passing and start failing. Each value
+// can be simulated several times. The caller runs the simulations, and this module refers to them only by index.
 
 import type { Outcome } from '../contract/breaking-point.ts'
 

@@ -100,8 +100,9 @@ function validWithout(raw: unknown, lab: AnyLab, report: ErrorReporter): boolean
 }
 
 /**
- * Reads the run that a link or file is compared with. `overrides` (its validated `versus`) takes precedence over
- * `otherRun`, and `otherRun` over `without`. Every field is validated, even one that is overruled.
+ * Reads which second run a link or scenario file shows beside its own. Three fields can name one, and the first wins:
+ * `versus` (other settings, passed here as `overrides`), `otherRun`, and `without` (the mechanism switched off). Every
+ * field is validated, even one that is overruled.
  */
 export function readOtherRun(
   raw: RawScenario,

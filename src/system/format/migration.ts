@@ -44,7 +44,8 @@ export function migrateSystem(document: Document): void {
 }
 
 /**
- * Removes the list of missing facts that release 0.3 wrote at the top of a file, since another import makes it stale.
+ * Removes the to-do comment in which release 0.3 listed the values that an import had to guess. Merging further files
+ * into the system can supply those values, so the list would be out of date.
  */
 export function removeToDoList(document: Document): void {
   document.commentBefore &&= document.commentBefore.replace(TO_DO_LIST, '')

@@ -40,7 +40,7 @@ export interface PlayerState {
   readonly owner: PlayerOwner
   readonly status: PlayerStatus
   readonly stops: readonly PlayerStop[]
-  /** The index in `stops` of the latest move's target, or of the stop at which playback last paused. Initially -1. */
+  /** Which of the pause points in `stops` was last jumped to, played towards or reached. It is -1 before the first. */
   readonly index: number
   /** The position at which playback will pause next, if any. */
   readonly destination?: Position | undefined

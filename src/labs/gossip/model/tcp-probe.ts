@@ -8,7 +8,7 @@ type Transport = typeof sendDatagram
 
 /** The retransmission timeout (RTO) of the handshake, before a round trip has been measured. */
 const INITIAL_RTO: Millis = 1000
-/** The least time that Linux adds to the round trip for the RTO of data. */
+/** Linux retransmits a data segment after the round-trip time plus at least this margin. */
 const MIN_RTO: Millis = 200
 /**
  * Linux's default `tcp_syn_retries`. Data gets the same limit, since later retries would miss any usual probe interval.
