@@ -216,7 +216,12 @@ test('without a gain, the beat quotes the table', async () => {
 test.each([
   ['api-gateway', 12_029, 'plain gestures', /instead of .* ejected every backend\.$/],
   ['oscillation', 12_032, 'two faults', /instead of .* overcorrected\.$/],
-  ['traffic-shaper', 12_031, 'long timers', /the video delivered .* mislabelled uploads starved the video\. This counts/],
+  [
+    'traffic-shaper',
+    12_031,
+    'long timers',
+    /the video delivered .* mislabelled uploads starved the video\. This counts/,
+  ],
   ['hysteresis', 12_036, 'another algorithm', /wrong .* preserves a wrong state\.$/],
 ] as const)(
   '%s: the generated run %d ends with the amount of the harm and its reason',
