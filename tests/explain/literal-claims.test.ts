@@ -51,7 +51,7 @@ test.each([
   ],
   [
     'deliveries that can still arrive are not called missed',
-    'gossip/play?v=2&s=14&roundPeriod=5000&latency=2000&acts=30000:partition&at=120000&end',
+    'gossip/play?v=2&s=14&acts=10000:roundPeriod=5000;30000:partition&at=120000&end',
     /missed or overdue/,
   ],
   [
@@ -147,10 +147,10 @@ test.each([
 
 test('the last beat does not call overdue deliveries missed', async () => {
   const link =
-    '#/gossip/play?v=2&s=14&roundPeriod=5000&heartbeatInterval=10000&suspectAfter=40000&deadAfter=50000&' +
+    '#/gossip/play?v=2&s=14&heartbeatInterval=10000&suspectAfter=40000&deadAfter=50000&' +
     'probeInterval=10000&probeTimeout=5000&gossipInterval=2000&gossipToDead=300000&exchangeInterval=50000&latency=2000&' +
-    'slowDelay=10000&acts=51920:crash;71380:loss=0.04;74740:loss=0.13;77950:loss=0.26;80110:loss=0.38;82180:loss=0.47;' +
-    '85370:loss=0.51;132530:restart&at=189300&end'
+    'slowDelay=10000&acts=51000:roundPeriod=5000;51920:crash;71380:loss=0.04;74740:loss=0.13;77950:loss=0.26;' +
+    '80110:loss=0.38;82180:loss=0.47;85370:loss=0.51;132530:restart&at=189300&end'
   const { lab, scenario, time } = await openLink(link)
   const story = askBeats(await playForBeats(lab, scenario, time))
   expect((await askLastBeat(lab, scenario, time, story)).text).toMatch(/missed or overdue/)
