@@ -274,6 +274,14 @@ test.each<[string, string, Partial<Record<'caption' | 'story' | 'why', RegExp>>,
     /slow because backend/,
   ],
   [
+    'a count during the incident is not told as the present one',
+    'oscillation/play?acts=49237:load=1060;50328:load=1200;51833:load=1380;53569:load=1560;55246:load=1700;' +
+      '56741:load=1740;57845:load=1520;59390:load=1100;60723:load=860;62003:load=1020;63147:load=1380;' +
+      '64487:load=1720;66053:load=1880&at=76303',
+    { why: /During the incident: The count swung/ },
+    /now has/,
+  ],
+  [
     'one request in flight is no harm',
     'feedback-loops/play?arrivalRate=1.417&peakPeriod=600000&late=limit&actsAfter=60000&timeout=60000&' +
       'acts=396960:pause;721440:arrivalRate=3.5;738480:arrivalRate=7.833;754680:arrivalRate=10&at=1639260',

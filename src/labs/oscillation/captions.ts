@@ -229,6 +229,7 @@ export const explanations = [
   explainCaption(swinging, (_, { present }) => ({
     causes: listCauses(present),
     rule: describeCure(present) ?? describeCount(present),
+    harmReason: 'The count swung around its target.',
   })),
   explainCaption(jittering, (_, { present }) => ({
     causes: [...listCauses(present), NOISE],
