@@ -117,6 +117,13 @@ export interface BreakingPoint<V extends ParamValues = ParamValues> {
    * real values can be any multiple of the assumed ones.
    */
   readonly circumstances?: readonly (keyof V & string)[]
+  /** Returns the `circumstances` that the test runs replace under these settings. The result does not name them. */
+  listReplaced?(params: V): readonly (keyof V & string)[]
+  /**
+   * Settings of which one can hide the effect of the others. If an import could not read one that decides the result,
+   * the user is asked for all of them that it could not read.
+   */
+  readonly jointSettings?: readonly (keyof V & string)[]
   /**
    * Returns why the search does not apply to these settings, or undefined if it does:
    * "There is no liveness probe to restart a pod."

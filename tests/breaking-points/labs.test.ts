@@ -283,7 +283,7 @@ test('a minimum of calls that the window lowers is named, and a burst of good ca
   const acts = [{ at: 0, do: 'burst' }]
   const result = searchValues({ ...loaded, scenario: { ...loaded.scenario, acts } }, 'failedCalls', 1000)
   expect(result).toMatchObject({ holds: { value: 2 }, breaks: { value: 3 } })
-  expect(result.failure).toContain('window size caps the minimum')
+  expect(result.failure).toContain('minimum of calls is the whole window')
   expect(result.exceededBy).toBeUndefined()
 })
 

@@ -167,9 +167,14 @@ function* capHeld(input: SearchInput, values: readonly number[], found: Values, 
   return capped
 }
 
+/** Whether the test runs use a setting's value. */
+const isInUse = ({ lab, params, point }: SearchInput, key: string): boolean =>
+  lab.params[key]?.shownWhen?.(params) !== false && !point.listReplaced?.(params).includes(key)
+
 /** Returns a result's operating conditions that are in use, except those that are `named` already. */
-function pickCircumstances({ lab, params, point }: SearchInput, named: ParamValues = {}): ParamValues {
-  const inUse = (point.circumstances ?? []).filter((key) => lab.params[key]?.shownWhen?.(params) !== false)
+function pickCircumstances(input: SearchInput, named: ParamValues = {}): ParamValues {
+  const { params, point } = input
+  const inUse = (point.circumstances ?? []).filter((key) => isInUse(input, key))
   return Object.fromEntries(inUse.filter((key) => !(key in named)).map((key) => [key, params[key]!]))
 }
 
@@ -199,7 +204,7 @@ function* findCauses(input: SearchInput, { breaks, holds }: Values, allowance: A
   const dependsOn = { ...conditions, ...(yield* findDeciding(lab, params, others, known, replay)) }
   if (allowance.steps > 0) return { decidedBy, dependsOn }
   // The budget ran out before every value was tested, so any of them could matter.
-  const inUse = [...listed, ...others].filter((key) => lab.params[key]?.shownWhen?.(params) !== false)
+  const inUse = [...listed, ...others].filter((key) => isInUse(input, key))
   return { decidedBy, dependsOn: pick(params, (key) => inUse.includes(key) && !(key in decidedBy)) }
 }
 

@@ -48,7 +48,8 @@ function* findBlocking(
   const declared = applies(params) ? [...point.settings, ...(point.circumstances ?? [])] : []
   const others = unread.filter((key) => !declared.includes(key))
   const deciding = yield* findDeciding(lab, params, others, known, replay)
-  return unread.filter((key) => declared.includes(key) || key in deciding)
+  const joint = point.jointSettings?.some((key) => key in deciding) ? point.jointSettings : []
+  return unread.filter((key) => declared.includes(key) || key in deciding || joint.includes(key))
 }
 
 /**

@@ -156,7 +156,7 @@ const scaleUpPoint: BreakingPoint<ScalingParams> = {
   key: 'scaleUp',
   question: 'At which CPU does scaling begin?',
   quantityPhrase: 'A load of',
-  passedAs: 'left to the smallest fleet',
+  passedAs: 'below the HPA’s threshold',
   quantity: { kind: 'setting', key: 'rate' },
   isOnlyInTestRuns: true,
   // Scaling is not a failure, so this extreme value sorts the result after those about failed requests.

@@ -136,15 +136,14 @@ function fewestCallsToOpen(values: BreakerParams): number {
 function describeWindow(values: BreakerParams): string {
   const successes = successesToOpen(values)
   if (successes > 0) return ` if its window also has ${formatCount(successes, 'successful calls')}`
-  const needsOnlyFailures =
-    designOf(values) === '' && breakerConfigOf(values).trip === 'rate' && values.failureRateToOpen === 1
-  return needsOnlyFailures ? ' if its window has no successful call' : ''
+  const usesRate = designOf(values) === '' && breakerConfigOf(values).trip === 'rate'
+  return usesRate ? ' if its window has no successful call' : ''
 }
 
 function describeOpening(values: BreakerParams): string {
   const window = describeWindow(values)
   const opens = warmUpOf(values) > 0 ? 'the breaker opens after its warm-up' : 'the breaker opens'
-  return `${opens}${window}${isMinimumCapped(values) ? ' (its window size caps the minimum of calls)' : ''}`
+  return `${opens}${window}${isMinimumCapped(values) ? ' (its minimum of calls is the whole window)' : ''}`
 }
 
 /** The time in which the successful calls arrive. It is short, so that they stay in a time-based window. */
@@ -396,6 +395,8 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       typical: 1,
       settings: tripSettings,
       circumstances: ['downKind'],
+      listReplaced: (values) => (worstOutage(values, 0).uncounted ? ['downKind'] : []),
+      jointSettings: ['countsConnectionErrors', 'countsTimeouts', 'countsServerErrors'],
       whyNot: whyNoEjection,
       caveats: (values, held) => [
         held !== undefined && 'The traffic is that of one breaker, not of all your replicas.',

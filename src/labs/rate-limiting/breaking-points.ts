@@ -41,7 +41,20 @@ const settings = [
   'hybridLimit',
 ] as const
 
-const rejection = { failure: [{ probe: 'runRefused', atLeast: 1 }], failureText: 'calls are rejected' } as const
+const rejection = { failure: [{ probe: 'runRefused', atLeast: 1 }] } as const
+
+/** Names the failure: "calls are rejected". */
+const describeRejection = ({ dryRun }: LimiterParams, subject: string, verb: 'is' | 'are'): string =>
+  dryRun ? `${subject} would be rejected, but NGINX only logs that (limit_req_dry_run)` : `${subject} ${verb} rejected`
+
+/** Returns the caveat for a key that can exempt requests from its limit. */
+function describeMappedKey({ focus, mappedKey }: LimiterParams): string | false {
+  if (!mappedKey) return false
+  return focus === 'gates'
+    ? 'It applies only to the requests that every zone’s key selects (NGINX’s map or geo), if there are any. For ' +
+        'other requests, import one zone by its name, which the import’s notices give.'
+    : 'It applies only to the requests that the zone’s key selects (NGINX’s map or geo).'
+}
 
 /** The longest time that the selected limiter needs to forget a call: its window, or the refill of its bucket. */
 function memoryOf(values: LimiterParams): Millis {
@@ -215,6 +228,7 @@ export const breakingPoints: LabBreakingPoints<LimiterParams> = {
       whyNot,
       maxHeld: (values) => Math.min(maxBurstOf(values), maxWindowBurstOf(values)),
       caveats: (values, held) => [
+        describeMappedKey(values),
         describeConcurrency(values, held),
         ...describeSharing(values),
         longestDelayOf(values) > 0 && `Accepted calls can wait for up to ${formatDuration(longestDelayOf(values))}.`,
@@ -224,7 +238,7 @@ export const breakingPoints: LabBreakingPoints<LimiterParams> = {
         const at = atPhase(LEAD, Math.min(memoryOf(values), 10 * LEAD), phase)
         return {
           ...rejection,
-          failureText: 'part of the burst is rejected',
+          failureText: describeRejection(values, 'part of the burst', 'is'),
           set: { background: 0 },
           acts: [{ at, do: 'burst', with: { calls } }],
           until: at + 2 * LEAD,
@@ -241,6 +255,7 @@ export const breakingPoints: LabBreakingPoints<LimiterParams> = {
       settings,
       whyNot,
       caveats: (values, held) => [
+        describeMappedKey(values),
         hasNoBurst(values) &&
           `Uneven traffic can fail at any rate: two calls must be ${formatDuration(1000 / sustainedRateOf(values))} apart.`,
         held !== undefined &&
@@ -259,7 +274,12 @@ export const breakingPoints: LabBreakingPoints<LimiterParams> = {
         // A rate just over the rate limit needs a long simulation to use up the limiter's burst allowance.
         const excess = rate / sustainedRateOf(values) - 1
         const cycles = excess > 0 ? 2 + 1 / Math.max(MIN_EXCESS, excess) : 2
-        return { ...rejection, set: { gaps: 'even' }, until: Math.ceil(LEAD + cycles * memoryOf(values) + 3000 / rate) }
+        return {
+          ...rejection,
+          failureText: describeRejection(values, 'calls', 'are'),
+          set: { gaps: 'even' },
+          until: Math.ceil(LEAD + cycles * memoryOf(values) + 3000 / rate),
+        }
       },
     },
     {

@@ -70,7 +70,10 @@ function toSettings(cluster: ImportedCluster): MappedEntry<typeof params> | Read
         preVote,
       },
       notices: [
-        ...noticeIf(members === undefined, `The text does not list the members, so ${nodes} nodes are simulated.`),
+        ...noticeIf(
+          members === undefined,
+          `The text does not list the members, so a cluster of ${nodes} is assumed unless you set its size.`,
+        ),
         ...sentinelNotices(cluster, needed),
         ...(timing ? [timing] : []),
         ...cluster.notices,

@@ -21,7 +21,7 @@ export const warnings: readonly Warning<typeof params>[] = [
   {
     param: 'votesNeeded',
     when: ({ nodes, votesNeeded }) => votesNeeded >= nodes,
-    text: 'An election needs votes from all {nodes}, so a crashed leader cannot be replaced.',
+    text: 'An election needs every node’s vote, so a crashed leader cannot be replaced.',
     acts: [{ at: 1000, do: 'crash' }],
     failure: { probe: 'leaderless', atLeast: 10_000 },
     until: 12_000,

@@ -39,6 +39,15 @@ function formatValue({ noun, ratePeriod = 's', unit }: BreakingPointResult, valu
 const formatReach = (result: BreakingPointResult, value: number): string =>
   `${isLessWorse(result) ? 'down' : 'up'} to ${formatValue(result, value)}`
 
+/** Whether the passing value reads as a minimum: "An idle period of 6 min or more", but "Traffic down to 2/s". */
+const isMinimum = (result: BreakingPointResult): boolean => isLessWorse(result) && result.quantityPhrase.endsWith(' of')
+
+/** Labels the last passing value: "Holds up to 20 s", or "Enough at 6 min or more". */
+const formatHoldsLabel = (result: BreakingPointResult, value: number): string =>
+  result.passedAs && isMinimum(result)
+    ? `${capitalize(result.passedAs)} at ${formatValue(result, value)} or more`
+    : `${capitalize(result.passedAs ?? 'holds')} ${formatReach(result, value)}`
+
 /** Formats the range of failing values: "from 30 s", or "at 1/s or less" where less is worse. */
 const formatOnset = (result: BreakingPointResult, value: number): string =>
   isLessWorse(result) ? `at ${formatValue(result, value)} or less` : `from ${formatValue(result, value)}`
@@ -59,10 +68,8 @@ function describeValues(result: BreakingPointResult): string {
   const alwaysPasses = passedAs ? `is always ${passedAs}` : 'always holds'
   if (breaks?.value === result.range[0])
     return `No tested value ${passes}. Even at ${formatValue(result, breaks.value)}, ${failure}.`
-  // "An idle period of 6 min or more", but "Traffic down to 2/s".
-  const isMinimum = isLessWorse(result) && quantityPhrase.endsWith(' of')
   const held = holds
-    ? `${quantityPhrase} ${isMinimum ? `${formatValue(result, holds.value)} or more` : formatReach(result, holds.value)} ${passes}`
+    ? `${quantityPhrase} ${isMinimum(result) ? `${formatValue(result, holds.value)} or more` : formatReach(result, holds.value)} ${passes}`
     : `No tested value ${alwaysPasses}`
   const broken = describeFailure(result, result, failure)
   if (broken) return `${held}. ${capitalize(broken)}.`
@@ -128,9 +135,11 @@ function describeConditions(lab: AnyLab, values: ParamValues, assumed: readonly 
 
 /** Names the settings that decide a result: "It is decided by liveness period and liveness failure threshold." */
 function describeDeciding(lab: AnyLab, { decidedBy }: BreakingPointResult, assumed: readonly string[]): string {
-  const labels = Object.entries(decidedBy).flatMap(([key, value]) =>
-    assumed.includes(key) ? nameCircumstances(lab, { [key]: value }, assumed) : labelOf(lab, key),
-  )
+  const labels = Object.entries(decidedBy).flatMap(([key, value]) => {
+    if (assumed.includes(key)) return nameCircumstances(lab, { [key]: value }, assumed)
+    const param = lab.params[key]
+    return param?.kind === 'switch' ? `the setting “${param.label}”` : labelOf(lab, key)
+  })
   return labels.length > 0 ? `It is decided by ${formatList(labels)}.` : ''
 }
 
@@ -140,13 +149,13 @@ export function describeBreakingPoint(
   result: BreakingPointResult,
   assumed: readonly string[] = [],
 ): BreakingPointText {
-  const { breaks, breaksSometimes, caveats = [], dependsOn, holds, passedAs = 'holds', question } = result
+  const { breaks, breaksSometimes, caveats = [], dependsOn, holds, question } = result
   const exceededBy = findExcess(result, assumed)
   const failing = breaks ?? breaksSometimes
   return {
     title: question,
     verdict: describeVerdict(result),
-    holdsLabel: holds ? `${capitalize(passedAs)} ${formatReach(result, holds.value)}` : '',
+    holdsLabel: holds ? formatHoldsLabel(result, holds.value) : '',
     breaksLabel: failing ? `${breaks ? 'Breaks' : 'Can break'} ${formatOnset(result, failing.value)}` : '',
     exceeded:
       exceededBy === undefined ? '' : `Your run is past this breaking point, at ${formatValue(result, exceededBy)}.`,

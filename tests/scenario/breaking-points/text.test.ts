@@ -68,6 +68,11 @@ test('names the deciding settings, and calls only an assumed value so', () => {
   )
 })
 
+test('labels a passing minimum as one', () => {
+  const minimum = { ...found, passedAs: 'enough', range: [100, 1], breaks: at(10) } as const
+  expect(describeBreakingPoint(lab, minimum).holdsLabel).toBe('Enough at 20/s or more')
+})
+
 test('lists the switches that are on together, after the other conditions', () => {
   const dependsOn = { countsTimeouts: true, simultaneous: 1, countsServerErrors: true }
   expect(describeBreakingPoint(lab, { ...found, dependsOn }).dependsOn).toBe(

@@ -86,6 +86,9 @@ function retryBudget(fields: unknown): GatewayPart {
   const percent = new FieldReader(budget.take('budgetPercent'), 'budget_percent')
   const max = caps.integer('maxRetries', 0) ?? caps.fallback('maxRetries', 3)
   const unlimited = !raw && max >= 100
+  const queueLimits = ['maxConnections', 'maxRequests', 'maxPendingRequests'].filter(
+    (key) => caps.take(key) !== undefined,
+  )
   return {
     settings: unlimited
       ? { budget: 'none' }
@@ -95,6 +98,10 @@ function retryBudget(fields: unknown): GatewayPart {
         },
     notices: [
       ...[caps, budget, percent].flatMap((source) => source.finish('priority')),
+      ...noticeIf(
+        queueLimits.length > 0,
+        `The Backpressure lab reads these circuit_breakers limits, but this lab omits them: ${queueLimits.join(', ')}.`,
+      ),
       ...noticeIf(!raw && max !== 3, `A max_retries of ${max} is simulated as ${unlimited ? 'no limit' : 3}.`),
     ],
   }

@@ -18,6 +18,10 @@ export interface RateLimit extends ConfigEntry {
   readonly shared?: boolean
   /** The limit holds only for requests with a certain value, such as a path or a plan. */
   readonly isConditional?: boolean
+  /** The key comes from NGINX's `map` or `geo`, so the limit can exempt some requests. */
+  readonly isKeyMapped?: boolean
+  /** Rejections are only logged. */
+  readonly isDryRun?: boolean
   /** The most requests that may be in progress at once, if another setting limits that. */
   readonly concurrency?: number | undefined
   /** A file that was not imported, and that could put another limit on the same requests. */

@@ -5,8 +5,15 @@ import { findNginxRoutes, type NginxRoute, namesOfBlock } from '../nginx-routes.
 import { type RateLimit, validateRateLimit } from './limit.ts'
 import { type LimitEntry, readableLimits, withSets } from './sets.ts'
 
-/** The arguments of each `limit_req_zone`, by zone name. */
-export type Zones = ReadonlyMap<string | undefined, string>
+interface Zone {
+  /** The arguments of its `limit_req_zone`. */
+  readonly line: string
+  /** Its key comes from `map` or `geo`, which can exempt a request by giving it an empty key. */
+  readonly isKeyMapped: boolean
+}
+
+/** The declared zones, by name. */
+export type Zones = ReadonlyMap<string | undefined, Zone>
 
 function keyOf(zone: string): RateLimit['by'] {
   if (/remote_addr|forwarded_for|real_ip|connecting_ip/.test(zone)) return 'address'
@@ -20,7 +27,7 @@ function keyOf(zone: string): RateLimit['by'] {
 function limitReq(line: string, scope: NginxScope, zones: Zones): RateLimit | ReadFailure {
   const options = new FieldReader(parseDirectiveOptions(line), 'limit_req')
   const name = String(options.take('zone'))
-  const zone = zones.get(name)
+  const { line: zone, isKeyMapped } = zones.get(name) ?? {}
   if (zone === undefined)
     return {
       failed: `The rate of zone ${name} is missing: paste its limit_req_zone line too.`,
@@ -43,6 +50,9 @@ function limitReq(line: string, scope: NginxScope, zones: Zones): RateLimit | Re
       near: [`zone=${name} `, `${unreadable}=`],
     }
   const by = keyOf(zone)
+  const [key] = zone.split(' ')
+  // Read the flag only if it is set, so that a missing include does not make it unread: it changes no limit.
+  const isDryRun = scope.lines('limit_req_dry_run').length > 0 && scope.flag('limit_req_dry_run')
   const owner = findDirectiveOwner(scope.block, 'limit_req')?.name
   return validateRateLimit(
     {
@@ -54,17 +64,21 @@ function limitReq(line: string, scope: NginxScope, zones: Zones): RateLimit | Re
       burst: 1 + delay,
       maxWait: ((burst - delay) * window) / Number(count),
       by,
+      ...(isKeyMapped && { isKeyMapped }),
+      ...(isDryRun && { isDryRun }),
       notices: [
         ...options.finish(),
-        ...noticeIf(by === 'user', `Each value of ${zone.split(' ')[0]} counts as one user.`),
+        ...noticeIf(
+          isKeyMapped,
+          `Zone ${name} applies only to the requests that its key ${key} selects. The key comes from a map or geo ` +
+            'block, which is not evaluated, and NGINX does not limit a request whose key is empty.',
+        ),
+        ...noticeIf(by === 'user', `Each value of ${key} counts as one user.`),
         ...noticeIf(
           burst === 0,
           'Without burst, NGINX rejects any request that follows the previous one sooner than the rate allows.',
         ),
-        ...noticeIf(
-          scope.flag('limit_req_dry_run'),
-          'limit_req_dry_run is on, so NGINX rejects nothing. This lab enforces the limit.',
-        ),
+        ...noticeIf(isDryRun, 'limit_req_dry_run is on, so NGINX rejects nothing. This lab enforces the limit.'),
       ],
     },
     [`zone=${name}:`],
@@ -114,7 +128,16 @@ function readConcurrency(scope: NginxScope, heirs: readonly NginxBlock[]): Pick<
 
 export function findZones(blocks: readonly NginxBlock[]): Zones {
   const declared = blocks.flatMap(({ set }) => set.get('limit_req_zone') ?? [])
-  return new Map(declared.map((line) => [parseDirectiveOptions(line)['zone']?.split(':')[0], line]))
+  const mapped = new Set(blocks.flatMap(({ name }) => /^(?:map|geo) (?:.* )?\$(\w+)$/.exec(name)?.[1] ?? []))
+  // A key with any other part is never empty.
+  const isMapped = (key = ''): boolean =>
+    key.replace(/\$\{?(\w+)\}?/g, (variable, name: string) => (mapped.has(name) ? '' : variable)) === ''
+  return new Map(
+    declared.map((line) => [
+      parseDirectiveOptions(line)['zone']?.split(':')[0],
+      { line, isKeyMapped: isMapped(line.split(' ')[0]) },
+    ]),
+  )
 }
 
 /** Reads the limits that hold for one block: its own, or else those of its nearest ancestor that has any. */

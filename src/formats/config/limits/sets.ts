@@ -41,7 +41,8 @@ export function withSets(
     if ('failed' in limit || !owners) return [limit]
     const unlisted = owners.filter((set) => !listed.has(set))
     for (const set of unlisted) listed.add(set)
-    const notice = `Other limits apply to the same requests. Select “${owners[0]?.name}” to import them together.`
+    const apply = owners[0]?.limits.some(({ isKeyMapped }) => isKeyMapped) ? 'can apply' : 'apply'
+    const notice = `Other limits ${apply} to the same requests. Select “${owners[0]?.name}” to import them together.`
     return [...unlisted, { ...limit, isPart: true, notices: [notice, ...limit.notices] }]
   })
 }

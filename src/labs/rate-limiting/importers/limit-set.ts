@@ -25,6 +25,17 @@ const describeDelay = (limit: RateLimit): readonly string[] =>
       `${delayedBy(limit)} more. The multi-tier limiter allows the same requests, but without the delay.`,
   )
 
+/** Says which requests must pass all of the limits and, if only some do, how to import one limit alone. */
+function describeCombination(limits: readonly RateLimit[]): string {
+  const all = `must pass ${limits.length} limits, numbered in this order: ${describeRateLimits(limits)}.`
+  if (!limits.some(({ isKeyMapped }) => isKeyMapped)) return `Every request ${all}`
+  const selectors = limits.flatMap(({ aliases: [zone] = [] }) => (zone ? `#${zone}` : []))
+  return (
+    `Only a request that every zone’s key selects ${all} For other requests, select one zone by its name. ` +
+    `On the command line, add ${selectors.join(' or ')} to the file’s name.`
+  )
+}
+
 /**
  * Maps limits that apply together to the custom limits of the multi-tier limiter. If there are too many, it keeps those
  * with the smallest bursts, which are the first that can reject a request.
@@ -56,7 +67,7 @@ export function mapLimitSet({ name, limits, isSequential, notices }: RateLimitSe
       window: windows.length > 0 ? Math.min(...windows) : undefined,
     },
     notices: [
-      `Every request must pass ${kept.length} limits, numbered in this order: ${describeRateLimits(kept)}.`,
+      describeCombination(kept),
       ...omitted
         .slice(0, 1)
         .map(

@@ -55,7 +55,13 @@ function mapEntry(entry: RateLimit | RateLimitSet): Result {
     ? 'The count is shared by all replicas, so it is modelled as one limiter.'
     : 'Each replica counts independently, so n replicas allow n times the limit.'
   const missing = reportMissingFile(limits, 'limits' in entry ? 'limit1Calls' : 'refill')
-  const settings = { ...result.settings, ...rows, concurrencyLimit: limits[0]?.concurrency }
+  const settings = {
+    ...result.settings,
+    ...rows,
+    concurrencyLimit: limits[0]?.concurrency,
+    mappedKey: limits.some(({ isKeyMapped }) => isKeyMapped) || undefined,
+    dryRun: limits[0]?.isDryRun,
+  }
   const omitted = noticeIf(
     settings.concurrencyLimit,
     'The concurrency limit (limit_conn, limit-connections or a bulkhead) is not simulated. It affects only the ' +

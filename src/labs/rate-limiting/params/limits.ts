@@ -76,6 +76,18 @@ export const limitParams = group('mechanism', {
       'the breaking points.',
     { min: 0, max: 10_000, scale: 'log', valueNames: { 0: 'None' }, isZeroUnlimited: true, advanced: true },
   ),
+  mappedKey: toggle(
+    false,
+    'Mapped key',
+    'NGINX takes a limit’s key from map or geo, which can exempt requests. This affects only the breaking points.',
+    { advanced: true },
+  ),
+  dryRun: toggle(
+    false,
+    'Dry run',
+    'NGINX only logs rejections (limit_req_dry_run). This affects only the breaking points.',
+    { advanced: true },
+  ),
   code: choice(
     'correct',
     'Implementation',
