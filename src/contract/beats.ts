@@ -84,8 +84,8 @@ export interface MechanismBeats<P extends Params, World> {
   /** What the mechanism is waiting for. It is told if the mechanism has not responded. */
   purpose(run: Instant<P, World>): Wording
   /**
-   * Finds the object that a press hit, if the model chose it, from the states before and after the press. It returns the
-   * number that the act's `aimedAt` takes, or −1.
+   * Finds the object that a press hit, if the model chose it, from the states before and after the press. It returns
+   * the number that the act's `aimedAt` takes, or −1.
    */
   findTarget?(before: World, after: World): number
   /** The most important first. Each must make sense without the others, because any can be left out. */

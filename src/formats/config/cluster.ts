@@ -166,7 +166,9 @@ export function readEjection({ system, fields }: Cluster): Ejection {
   }
 }
 
-/** Counts the hosts of the first priority, or those in the `hosts` of Envoy's v2 API. Undefined if they are discovered. */
+/**
+ * Counts the hosts of the first priority, or those in the `hosts` of Envoy's v2 API. Undefined if they are discovered.
+ */
 export function countHosts({ fields }: Cluster): number | undefined {
   const localities = itemsOf(fieldOf(fields, 'loadAssignment', 'endpoints'))
   const preferred = localities.filter((locality) => !fieldOf(locality, 'priority'))

@@ -65,7 +65,9 @@ const etcd = (config: Config): readonly ImportedCluster[] =>
 /** Matches the flag with its value on a command line, or in a YAML or JSON list of arguments. */
 const BOOTSTRAP_FLAG = /(?<![\w-])--?bootstrap-expect(?:=|["',\s\\]{1,80}(?:- +)?)["']?([^\s"',\]]+)/
 
-/** Matches the multiplier in a configuration that is quoted in `-hcl`, `CONSUL_LOCAL_CONFIG` or Helm's `extraConfig`. */
+/**
+ * Matches the multiplier in a configuration that is quoted in `-hcl`, `CONSUL_LOCAL_CONFIG` or Helm's `extraConfig`.
+ */
 const QUOTED_MULTIPLIER = /\braft_multiplier\\?"?[ \t]*[:=][ \t]*\\?"?([^\s,"'}\\]+)/
 
 const removeComments = (text: string): string => text.replace(/(?<!\S)(?:#|\/\/).*/g, '')

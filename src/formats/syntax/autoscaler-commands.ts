@@ -92,7 +92,8 @@ function readTable(text: string): Autoscaler | undefined {
   const [, , memory] = targets.find(([, name]) => name === 'memory') ?? unlabeled.at(-2) ?? []
   const assumption =
     label === undefined && unlabeled.length > 1
-      ? `The targets have no labels, so the last one (${cpu}%) was taken for CPU, and the one before for memory. To be sure, import the manifest.`
+      ? `The targets have no labels, so the last one (${cpu}%) was taken for CPU, and the one before for memory. ` +
+        'To be sure, import the manifest.'
       : undefined
   return max && (cpu || (memory && !row.includes('cpu:'))) ? { min, max, cpu, memory, assumption } : undefined
 }

@@ -69,8 +69,9 @@ const PROGRAMS: readonly Program[] = [
       { ...below('resilience4j', MODULES), child: ENTRIES },
       inInstance(
         'circuitbreaker',
-        /^(slidingwindow(type|size)|(failure|slowcall)(rate|duration)threshold|minimumnumberofcalls|\w+in(half)?openstate|recordexceptions)$/,
+        /^(slidingwindow(type|size)|(failure|slowcall)(rate|duration)threshold|minimumnumberofcalls)$/,
       ),
+      inInstance('circuitbreaker', /^(\w+in(half)?openstate|recordexceptions)$/),
       inInstance('timelimiter|ratelimiter', /^timeoutduration$/),
       inInstance('ratelimiter', /^limit(for|refresh)period$/),
       inInstance('retry', /^(max(retry)?attempts|waitduration|retryexceptions)$/),

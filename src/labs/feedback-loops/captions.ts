@@ -200,7 +200,10 @@ function describeQueue(run: FeedbackRunState): string {
   if (backlogSeconds(world) * 1000 > timeout)
     return `${queue}, but clients wait only ${formatDuration(timeout)}, so the service works on requests that have timed out.`
   if (isRecentFailure(now - run.last(call.holds)))
-    return `${queue}, and clients throttle requests ${late === 'limit' ? 'above their concurrency limit' : 'because recent ones failed'}.`
+    return (
+      `${queue}, and clients throttle requests ` +
+      (late === 'limit' ? 'above their concurrency limit.' : 'because recent ones failed.')
+    )
   return isRecentFailure(now - world.rejectedAt)
     ? `${queue}, and rejects attempts beyond its capacity of ${formatNumber(room)}.`
     : `${queue}, and clients wait up to ${formatDuration(timeout)}.`

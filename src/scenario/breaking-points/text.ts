@@ -68,9 +68,9 @@ function describeValues(result: BreakingPointResult): string {
   const alwaysPasses = passedAs ? `is always ${passedAs}` : 'always holds'
   if (breaks?.value === result.range[0])
     return `No tested value ${passes}. Even at ${formatValue(result, breaks.value)}, ${failure}.`
-  const held = holds
-    ? `${quantityPhrase} ${isMinimum(result) ? `${formatValue(result, holds.value)} or more` : formatReach(result, holds.value)} ${passes}`
-    : `No tested value ${alwaysPasses}`
+  const reach =
+    holds && (isMinimum(result) ? `${formatValue(result, holds.value)} or more` : formatReach(result, holds.value))
+  const held = reach ? `${quantityPhrase} ${reach} ${passes}` : `No tested value ${alwaysPasses}`
   const broken = describeFailure(result, result, failure)
   if (broken) return `${held}. ${capitalize(broken)}.`
   return whatIf ? `${held}.` : `${held}. The search found no value at which ${failure}.`

@@ -92,7 +92,7 @@ test('a realistic Rollout is imported with a notice for every unsupported field'
       "The metric memory was ignored.",
       "The condition does not handle an empty result, so missing data is an error. Five in a row abort the release.",
       "Argo Rollouts delays the analysis until its startingStep, but the lab runs it from the first step.",
-      "setCanaryScale gives the canary a smaller share of the pods than of the traffic, so it is overloaded sooner than in the lab.",
+      "setCanaryScale gives the canary a smaller share of pods than of traffic, so it is overloaded sooner than in the lab.",
     ]
   `)
 })

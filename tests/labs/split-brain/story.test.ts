@@ -41,7 +41,8 @@ test('an old leader cannot commit through nodes that have seen a higher term', a
 
 test('failures from before a repair are not told as its own', async () => {
   const told = await readToldText(
-    '#/split-brain/play?writeRate=0.3&patience=20000&electionTimeout=10000&heartbeat=2000&latency=500&acts=75200:crash;104640:restart&at=125620',
+    '#/split-brain/play?writeRate=0.3&patience=20000&electionTimeout=10000&heartbeat=2000&latency=500&' +
+      'acts=75200:crash;104640:restart&at=125620',
   )
   expect(told).toContain('Some earlier requests timed out')
 })

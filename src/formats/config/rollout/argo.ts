@@ -44,7 +44,7 @@ export function readArgoRollout(
     ...blockIf(
       overloadsCanary(itemsOf(fieldOf(canary, 'steps')), workload.replicas),
       ['capacity'],
-      'setCanaryScale gives the canary a smaller share of the pods than of the traffic, ' +
+      'setCanaryScale gives the canary a smaller share of pods than of traffic, ' +
         'so it is overloaded sooner than in the lab.',
     ),
     ...source.finish(),
@@ -80,7 +80,8 @@ function readCanary(source: FieldReader, objects: readonly unknown[], notices: N
 
 /** Whether `setCanaryScale` leaves the canary a smaller share of the pods than of the traffic at some step. */
 function overloadsCanary(steps: readonly unknown[], replicas = Infinity): boolean {
-  let [weight, scale] = [0, 100]
+  let weight = 0
+  let scale = 100
   return steps.some((step) => {
     const read = (...path: readonly string[]): number => Number(scalarText(fieldOf(step, ...path)))
     if (read('setWeight') >= 0) weight = read('setWeight')

@@ -51,7 +51,8 @@ function imported({
   settings.put('rotationBy', 'readiness')
   settings.put('startupProbe', startup !== undefined)
   settings.put('liveReads', liveness ? 'own' : 'none')
-  const [isLivenessShallow, isReadinessShallow] = [shallow.includes('liveness'), shallow.includes('readiness')]
+  const isLivenessShallow = shallow.includes('liveness')
+  const isReadinessShallow = shallow.includes('readiness')
   settings.put('readyReads', isReadinessShallow ? 'own' : readiness ? 'critical' : 'none')
   if (shallow[0]) settings.put('shallowProbes', shallow[1] ? 'both' : isLivenessShallow ? 'liveness' : 'readiness')
   if (startup) putProbe(settings, 'startup', startup)
