@@ -215,6 +215,8 @@ test('Reset restores the file’s value, and a change stays in reach from anothe
   await result(page, 'How slow may a response be?').getByRole('button', { name: 'Show it break' }).click()
   await button(page, 'Back to the breaking points').click()
   await expect(finished(page)).toContainText('1 setting differs from your file in another lab.')
+  await expect(page.locator('.play-hint')).toContainText('The imported settings are running.')
+  await expect(page.getByTestId('changed')).toBeEmpty()
   await button(page, 'Open Rate limiting').click()
   await button(page, 'Export changes').click()
   await expect(page.getByRole('dialog')).toContainText('burst=49')

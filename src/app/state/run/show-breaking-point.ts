@@ -12,6 +12,7 @@ import { listAssumed, selectReceivedScenario } from '../page/received.ts'
 import { selectOwnRun, selectOwnSettings, selectReplacedRun, selectTestRun } from '../page/shown-breaking-point.ts'
 import { listUnread } from '../page/unread-settings.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
+import { pendingOpen } from '../session/pending-open.ts'
 import { useSession } from '../session/session.ts'
 import { openSession, pushUndoStep, undo, varyRun } from './run.ts'
 import { sendCommand } from './simulation-connection.ts'
@@ -70,6 +71,8 @@ export function showBreakingPoint(key: string, failing: FailingValue): void {
 
 /** Leaves a test run for the user's own run, keeping any settings changed meanwhile, and shows the breaking points. */
 export async function leaveBreakingPoint(): Promise<void> {
+  // The user's own run is derived from the test run's frame, which a quick press can precede.
+  if (pendingOpen.current) await sendCommand({ kind: 'resume' })
   const session = useSession.getState()
   const { lab, past } = session
   const testRun = selectTestRun(session)

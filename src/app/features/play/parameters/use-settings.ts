@@ -20,7 +20,7 @@ const presetParamsOf = rememberLast(getPresetParams)
 
 function selectImportedParams(session: Session): ParamValues | undefined {
   const received = selectReceivedScenario(session)
-  return received?.imported ? received.given : undefined
+  return received?.imported && (session.preset ?? PLAY) === PLAY ? received.given : undefined
 }
 
 /** Returns the current settings of the user's run. */
@@ -29,7 +29,7 @@ export function useSettings(lab: AnyLab): EditedSettings {
   const presetVersion = useSession((state) => state.presetVersion)
   const stepParams = useLesson((state) => state.active?.initial)
   const taskParams = useTaskOpening(({ params }) => (preset === PLAY ? params : undefined))
-  const given = useSession((state) => (preset === PLAY ? selectImportedParams(state) : undefined))
+  const given = useSession(selectImportedParams)
   const baseline = stepParams ?? taskParams ?? given ?? presetParamsOf(lab, preset, presetVersion)
   const values = useShownParams() ?? baseline
   return { values, baseline }
