@@ -56,4 +56,22 @@ export const CORRECTIONS: readonly Correction[] = [
     input: /\bserver [^;]* backup\b/,
     excuses: ['value'],
   },
+  {
+    reason: 'An Argo analysis step measured without end, although its metric has a count.',
+    lab: 'deployment-controller',
+    input: /\{ analysis: \{ templates[\s\S]*\bcount: /,
+    excuses: ['value'],
+  },
+  {
+    reason: 'An autoscaler overrides a Deployment’s replicas, so a release assumes its minimum.',
+    lab: 'deployment-controller',
+    input: /\breplicas: [\s\S]*kind: HorizontalPodAutoscaler/,
+    excuses: ['value'],
+  },
+  {
+    reason: 'A tcpSocket probe was ignored with a warning. It is now read as a probe that checks only the port.',
+    lab: 'health-checks',
+    input: /\btcpSocket\b/,
+    excuses: ['warning'],
+  },
 ]
