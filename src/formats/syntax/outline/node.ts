@@ -49,8 +49,17 @@ export const isItem = (key: string): boolean => key.startsWith('[')
 /** Normalises a key, so that `wait-duration`, `wait_duration` and `WaitDuration` compare equal. */
 export const normalizeKey = (key: string): string => camelCase(key).toLowerCase()
 
-export const findChild = ({ children }: OutlineNode, key: string): OutlineNode | undefined =>
-  children.find((child) => normalizeKey(child.key) === normalizeKey(key))
+/** Each node's normalised key. Building an outline compares every dotted key with all of its siblings. */
+const normalizedKeys = new WeakMap<OutlineNode, string>()
+
+export function findChild({ children }: OutlineNode, key: string): OutlineNode | undefined {
+  const wanted = normalizeKey(key)
+  return children.find((child) => {
+    const normalized = normalizedKeys.get(child) ?? normalizeKey(child.key)
+    normalizedKeys.set(child, normalized)
+    return normalized === wanted
+  })
+}
 
 export const lineStart = (text: string, at: number): number => (at === 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1)
 
