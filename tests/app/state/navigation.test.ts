@@ -294,6 +294,27 @@ test('a setting that is changed before the first frame reaches the run and its a
   await until(() => expect(location.hash).toContain('arrivalRate'))
 })
 
+test('Back returns through the systems that were opened before a link’s first frame', async () => {
+  history.pushState(null, '', '#/about')
+  const here = await page()
+  const { useSession } = await import('../../../src/app/state/session/session.ts')
+  const { choosePreset } = await import('../../../src/app/state/routing/choose-preset.ts')
+  const shown = new Promise<AnyLab>((resolve) => useSession.subscribe(({ lab }) => lab && resolve(lab)))
+  const shows = (preset: string) =>
+    until(() => expect([here.state().preset, here.getPendingOpenCommand()]).toEqual([preset, undefined]))
+  follow('#/system/shop?at=100')
+  const builder = await shown
+  expect(here.state().frame).toBeUndefined()
+  for (const preset of ['cold-cache', 'scratch']) {
+    choosePreset(builder, preset)
+    await shows(preset)
+  }
+  for (const preset of ['cold-cache', 'shop']) {
+    history.back()
+    await shows(preset)
+  }
+})
+
 const TIMED = '/circuit-breaker/play?acts=3000:kill;8000:failuresToOpen=3;12000:heal&failuresToOpen=9&at=25000'
 const REPLAYED = {
   run: '/circuit-breaker/play?acts=3000:kill;12000:heal&failuresToOpen=3&at=25000&versus=failuresToOpen=9',

@@ -100,6 +100,8 @@ export function startRouter(): void {
 
 /** Leaves the current run in its history entry and continues in a new one, so that Back returns to it. */
 export function pushHistoryEntry(): void {
+  // A link that is still opening must not make its own entry the active one when its first frame arrives.
+  navigationCount += 1
   saveCurrentRun()
   history.pushState(null, '')
   shownEntryId = getHistoryEntryId()
@@ -186,12 +188,15 @@ async function loadLabOfVisit(name: string, { link, saved }: Visit): Promise<Les
   return opener
 }
 
+/** Whether the page still shows the visit's lab. A presentation replaces it without a navigation. */
+const isLabShown = ({ isCurrent }: Visit): boolean => isCurrent() && usePage.getState().page.kind === 'lab'
+
 /** From now on, the address and the saved run follow the run. */
-function activateEntry({ entryId, saved, isCurrent }: Visit): void {
-  if (!isCurrent() || isEmbedded) return
-  setActiveHistoryEntry(entryId)
+function activateEntry(visit: Visit): void {
+  if (!isLabShown(visit) || isEmbedded) return
+  setActiveHistoryEntry(visit.entryId)
   // The address of a restored run may be only the lab's, which opens the lesson.
-  if (saved) updateUrl()
+  if (visit.saved) updateUrl()
 }
 
 /** Opens the visit's run, which is the saved one if `isRestored`, and otherwise the link's. */
@@ -217,7 +222,7 @@ function showRun(visit: Visit, opened: ReadLab, isRestored: boolean): void {
 /** Opens what needs the run's first frame: Why and the walkthrough. */
 async function finishOpening(visit: Visit, { since, walkthrough, why }: DisplayOptions): Promise<void> {
   if (visit.isCurrent() && why !== undefined && !isEmbedded) openSharedWhy(why)
-  if (visit.isCurrent() && walkthrough) {
+  if (isLabShown(visit) && walkthrough) {
     // The walkthrough's link stays in the address, but the user can leave before it has loaded.
     if (!isEmbedded) saveRunAs(visit.entryId)
     await openWalkthrough({ incident: walkthrough, beat: 0, since, isShared: true })

@@ -63,6 +63,20 @@ test.each([
   expect(await read()).toEqual(before)
 })
 
+test('a run that is presented before its link has opened keeps the address of its slide', async () => {
+  const shown = new Promise((resolve) =>
+    app.useSession.subscribe(({ lab }) => lab?.id === 'circuit-breaker' && resolve(lab)),
+  )
+  follow(`#${OUTAGE}`)
+  await shown
+  app.presentRun()
+  presentation = new app.Presentation(app.usePage.getState().page as never)
+  await presentation.open()
+  await settle(() => location.hash.includes('slide='))
+  app.updateUrl()
+  expect(location.hash).toContain('slide=')
+})
+
 test('after a reload, Escape returns from a lesson’s slides to the run from which they were presented', async () => {
   await open(BURST)
   const before = await readRun()
