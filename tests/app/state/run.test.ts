@@ -14,7 +14,15 @@ import {
   stepEvents,
 } from '../../../src/app/state/run/playback.ts'
 import { takePlayer } from '../../../src/app/state/run/player.ts'
-import { openPreset, redo, restartRun, setParam, triggerAction, undo } from '../../../src/app/state/run/run.ts'
+import {
+  openPreset,
+  openScenario,
+  redo,
+  restartRun,
+  setParam,
+  triggerAction,
+  undo,
+} from '../../../src/app/state/run/run.ts'
 import {
   connectSimulation,
   refreshFrameDetail,
@@ -134,6 +142,41 @@ test('steps within one frame add up', async () => {
   for (const count of [-1, -1, -1, 1]) stepEvents(count)
   await advanceFrames(10)
   expect(state().frame?.position.event).toBe(before - 2)
+})
+
+test.each([
+  ['an event', () => stepEvents(1)],
+  ['a transition', previousTransition],
+])('a step of %s starts from the position at which a run is still opening', async (_, step) => {
+  setParam('rate', 100)
+  await advanceFrames(4)
+  const { scenario } = state().frame!
+  const open = () => openScenario(scenario, false, { position: { time: 20_000, event: Infinity } })
+  open()
+  await advanceFrames(20)
+  const before = state().frame!.position
+  step()
+  await advanceFrames(20)
+  const expected = state().frame!.position
+  expect(expected).not.toEqual(before)
+  slowdown = 100
+  open()
+  await advanceFrames(1)
+  const opening = time()
+  step()
+  slowdown = 0
+  await advanceFrames(20)
+  expect(opening).toBeLessThan(19_000)
+  expect(state().frame?.position).toEqual(expected)
+})
+
+test('a step that waits for a run is dropped if another run opens', async () => {
+  const { scenario } = state().frame!
+  openScenario(scenario, false, { position: { time: 20_000, event: Infinity } })
+  stepEvents(1)
+  openScenario(scenario, false, { position: { time: 1000, event: Infinity } })
+  await advanceFrames(20)
+  expect(time()).toBe(1000)
 })
 
 test('steps that follow a step back in progress start from its target', async () => {

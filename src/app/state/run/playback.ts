@@ -5,7 +5,13 @@ import { useLesson } from '../session/lesson.ts'
 import { dismissNotice, interruptBorrowers, useSession } from '../session/session.ts'
 import type { TimeRange } from '../session/time-range.ts'
 import { useVisibleDiagram } from '../session/visible-diagram.ts'
-import { getPendingSeek, refreshFrameDetail, sendCommand, wakeScheduler } from './simulation-connection.ts'
+import {
+  getPendingOpenCommand,
+  getPendingSeek,
+  refreshFrameDetail,
+  sendCommand,
+  wakeScheduler,
+} from './simulation-connection.ts'
 
 /** Selectable playback speeds, in virtual time per wall-clock time. */
 export const PLAYBACK_SPEEDS: readonly Speed[] = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 3600]
@@ -43,11 +49,23 @@ function hold(): void {
   useSession.setState({ playing: false, stop: undefined })
 }
 
+/**
+ * Pauses and takes a step. If a run is still opening, the step waits for it, because it would otherwise start from a
+ * position on the way.
+ */
+function takeStep(step: () => void): void {
+  hold()
+  const { opened } = useSession.getState()
+  if (!getPendingOpenCommand()) step()
+  else void sendCommand({ kind: 'resume' }).then(() => useSession.getState().opened === opened && step())
+}
+
 /** Steps forward by `count` events, or backward if it is negative. Steps in quick succession add up. */
-export function stepEvents(count: number): void {
+export const stepEvents = (count: number): void => takeStep(() => seekRelative(count))
+
+function seekRelative(count: number): void {
   const { frame } = useSession.getState()
   if (!frame) return
-  hold()
   // A step back replays from a checkpoint, so until it arrives the run can be far behind its target.
   const pending = getPendingSeek()
   const event = Math.max(0, (pending?.to.time === Infinity ? pending.to : frame.position).event + count)
@@ -55,8 +73,7 @@ export function stepEvents(count: number): void {
   void sendCommand({ kind: 'go', to: { time: Infinity, event }, jump, budget: JUMP_BUDGET })
 }
 
-function stepTransition(back: boolean): void {
-  hold()
+function seekTransition(back: boolean): void {
   // Withdraw the notice of an earlier search that found nothing. Why follows the step, so the selection goes too.
   dismissNotice('stop')
   useSession.setState({ pinned: undefined, pinnedEvent: undefined })
@@ -67,10 +84,10 @@ function stepTransition(back: boolean): void {
 }
 
 /** Goes to the visible diagram's next transition. */
-export const nextTransition = (): void => stepTransition(false)
+export const nextTransition = (): void => takeStep(() => seekTransition(false))
 
 /** Goes to the visible diagram's previous transition. */
-export const previousTransition = (): void => stepTransition(true)
+export const previousTransition = (): void => takeStep(() => seekTransition(true))
 
 /** Seeks to a time and pauses. Events due at exactly that time are processed. */
 export const seek = (time: Millis): void => seekPosition({ time: Math.max(0, time), event: Infinity })
