@@ -3,7 +3,7 @@ import { encodeAnswerLink } from '../src/course/answers/task-link.ts'
 import { labIds } from '../src/labs/catalog.ts'
 import { drag } from './drawing.ts'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, eventOf, expectAccessible, release } from './page.ts'
+import { button, clockOf, collectErrors, eventOf, expectAccessible, readSharedLink, release } from './page.ts'
 import { LAPTOP, PHONE } from './windows.ts'
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name })
@@ -32,7 +32,7 @@ test('a task fails with its cause, is solved, saved and shared, and leads on', a
   await expect(verdictOf(page)).toContainText('Solved')
   await expectOneDone(page)
   await button(page, 'Share').click()
-  const shared = await page.getByRole('dialog').getByLabel('Link').inputValue()
+  const shared = await readSharedLink(page)
   await page.keyboard.press('Escape')
   await link(page, /^Next \(optional\)/).click()
   await expect(page.getByRole('heading', { name: /^Task: / })).toBeFocused()

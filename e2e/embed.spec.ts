@@ -99,6 +99,7 @@ test('the embed code runs cross-site under strict security policies without affe
   await expect(play).toHaveAttribute('aria-label', 'Play')
   await figure.locator('.fault-button:visible').click()
   await expect(play).toHaveAttribute('aria-label', 'Pause')
+  await expect(figure.locator('.fault-button:visible')).toHaveAccessibleName(/^Take backend down/)
   await figure.locator('.headline').click()
   await page.keyboard.press('Space')
   await expect(play).toHaveAttribute('aria-label', 'Play')

@@ -176,7 +176,7 @@ test('the first command asks for the picture at the link’s position, from a wo
   await page.goto('./#/circuit-breaker/play?at=1000')
   const first = JSON.parse((await page.locator('html[data-first]').getAttribute('data-first'))!)
   expect(first).toMatchObject({ kind: 'open', view: expect.any(String), budget: 1500 })
-  expect(await page.workers()[0]?.evaluate('name')).toBe('circuit-breaker')
+  await expect.poll(() => page.workers()[0]?.evaluate('name')).toBe('circuit-breaker')
 })
 
 test('a lab’s file opens that lab, and the address follows the fragment to other files', async ({ page }) => {

@@ -177,6 +177,13 @@ export async function openAt(page: Page, fragment: string, time: number): Promis
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
 }
 
+/** Reads the link in the Share dialog, which is empty until the run has opened. */
+export async function readSharedLink(page: Page): Promise<string> {
+  const field = page.getByRole('dialog').getByLabel('Link', { exact: true })
+  await expect(field).not.toHaveValue('')
+  return field.inputValue()
+}
+
 export async function clockOf(page: Page): Promise<number> {
   const text = (await page.getByTestId('clock').textContent()) ?? ''
   return text.split(':').reduce((total, part) => total * 60 + Number(part), 0) * 1000

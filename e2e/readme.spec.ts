@@ -13,6 +13,7 @@ import {
   openShare,
   otherRun,
   pasteOnHomePage,
+  readSharedLink,
   runPast,
   shownDigest,
 } from './page.ts'
@@ -93,7 +94,7 @@ test('the README’s steps: follow the guide, compare, find the downside, and sh
 
   const digest = await shownDigest(page)
   await openShare(page)
-  const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
+  const link = await readSharedLink(page)
   const event = await eventOf(page)
   await page.getByRole('textbox', { name: /^From/ }).fill('0')
   await page.getByRole('textbox', { name: /^To/ }).fill('0.5')

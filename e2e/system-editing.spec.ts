@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, collectErrors, expectAccessible, openAt, openTool, playUntil } from './page.ts'
+import { button, collectErrors, expectAccessible, openAt, openTool, playUntil, readSharedLink } from './page.ts'
 
 interface Point {
   readonly x: number
@@ -94,7 +94,7 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
   await expect(suggestions.getByRole('article')).toHaveCount(0)
 
   await openTool(page, 'Share')
-  const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
+  const link = await readSharedLink(page)
   const recipient = await context.newPage()
   await recipient.goto(link)
   await expect(graph(recipient).getByRole('button', { name: /^Service/ })).toHaveCount(4)

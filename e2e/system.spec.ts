@@ -11,9 +11,11 @@ import {
   openLab,
   openSweep,
   openTool,
+  readSharedLink,
   screens,
   startFromScratch,
   suiteFor,
+  waitForLab,
 } from './page.ts'
 import { LAPTOP } from './windows.ts'
 
@@ -88,7 +90,7 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
   await runUntil(page, page.locator('.caption-text', { hasText: 'All requests succeeded' }))
 
   await openTool(page, 'Share')
-  const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
+  const link = await readSharedLink(page)
   const recipient = await context.newPage()
   await recipient.goto(link)
   await runUntil(recipient, part(recipient, 'Service reviews').filter({ hasText: 'errors injected' }))
@@ -136,6 +138,7 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   await page.getByRole('option', { name: /serviceTime/ }).click()
   await page.keyboard.type('5')
   await expect(button(page, /^Line 7/)).toContainText('needs a unit')
+  await waitForLab(page)
   const before = await page.getByTestId('clock').getAttribute('data-event')
   await runFor(page, 500)
   await expect(page.getByTestId('clock')).not.toHaveAttribute('data-event', before!)

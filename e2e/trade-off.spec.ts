@@ -38,7 +38,7 @@ test('on a phone, the downside opens the trade-off, which follows the keyboard a
   await setting.getByRole('slider').press('Home')
   expect(await next.evaluate(({ seen }) => seen)).toEqual([height, 'Looking for a downside…'])
   await expect(band).toContainText(/Downside .*timed-out calls rose/)
-  expect(await clockOf(page)).toBe(difference)
+  await expect.poll(() => clockOf(page)).toBe(difference)
 
   await setting.getByRole('slider').press('End')
   await expect(page.locator('.without-picture > figcaption')).toHaveText([/^Your run: .* 10\smin$/, /^With .* 5\ss$/])

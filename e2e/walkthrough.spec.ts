@@ -1,7 +1,16 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { runFor, runUntil } from './lockstep.ts'
-import { button, clockOf, collectErrors, expectAccessible, labTab, openAt, openWalkthrough } from './page.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  expectAccessible,
+  labTab,
+  openAt,
+  openWalkthrough,
+  readSharedLink,
+} from './page.ts'
 import { TOUCH_PHONE } from './windows.ts'
 
 const OUTAGE = '/circuit-breaker/play?acts=5000:kill;15000:heal'
@@ -34,7 +43,7 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
   await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([/Shared run/, /Without the breaker/])
   await expect(page.locator('[data-chart="gain"]')).toContainText('Successful calls')
   await button(page, 'Share').click()
-  const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
+  const link = await readSharedLink(page)
   await page.keyboard.press('Escape')
   await expect(regionOf(page)).toBeVisible()
 

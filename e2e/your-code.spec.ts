@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
-import { button, clockOf, collectErrors, openAt } from './page.ts'
+import { button, clockOf, collectErrors, openAt, readSharedLink } from './page.ts'
 
 const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'Your code in TypeScript' })
 const verdict = (page: Page): Locator => page.locator('.task-verdict')
@@ -32,7 +32,7 @@ test('a coding task names the broken rule and its calls, and a link keeps the sa
   await button(page, 'Check').click()
   await expect(verdict(page)).toContainText('This answer passes')
   await button(page, 'Share').click()
-  await page.goto(await page.getByRole('dialog').getByLabel('Link').inputValue())
+  await page.goto(await readSharedLink(page))
   await expect(page.getByText('This is from Play or a link.')).toBeVisible()
   await write(page, '// theirs')
   await button(page, 'Back to my answer').click()
