@@ -553,9 +553,7 @@ test('a repair is not charged with the harm of the values that its drag passed',
     '4580:ttl=1000;4910:ttl=900;5260:ttl=700;5610:ttl=500;5940:ttl=300;6620:ttl=250;6970:ttl=150;7550:ttl=100'
   const up = '14620:ttl=150;14920:ttl=250;15550:ttl=300;15870:ttl=500;16220:ttl=900;16570:ttl=1000;17250:ttl=1500'
   const { reasoning } = askWhy(await open('distributed-lock', `${down};${up}`, 21_494))
-  expect(reasoning!.join(' ')).toMatch(
-    /that helped: the storage accepted \d+ valid writes instead of \d+ since 00:04\.5\./,
-  )
+  expect(reasoning!.join(' ')).toMatch(/that helped: \d+ attempts to acquire the lock timed out instead of \d+\.$/)
 })
 
 test('a crash that is long over is not blamed for a rumor that a later drag of the loss stopped', async () => {

@@ -377,3 +377,8 @@ test('the caption of an outage can be read before the breaker’s response repla
   const { caption } = await tell('circuit-breaker/play?acts=4000:kill&at=4500')
   expect([caption.includes('went **down**'), readingTime(caption) <= 2300]).toEqual([true, true])
 })
+
+test('Why counts an acquire timeout as harm', async () => {
+  const { why } = await tell('distributed-lock/play?v=2&acts=13960:workTime=5000;17924:workTime=4000&at=26025')
+  expect(why).toMatch(/as a result \d+ attempts? to acquire the lock timed out/)
+})

@@ -76,6 +76,12 @@ export const without = defineWithout<typeof params, LockWorld>({
       // The wait varies by chance, with the time between the last heartbeat and the crash.
       isNoisy: true,
     },
+    gaveUp: {
+      label: 'Acquire timeouts',
+      text: '{n} {attempt|attempts} to acquire the lock timed out',
+      read: ({ totals }) => totals.gaveUp,
+      isNoisy: true,
+    },
     writes: {
       label: 'Valid writes',
       text: 'the storage accepted {n} valid {write|writes}',
