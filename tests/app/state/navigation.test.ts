@@ -315,6 +315,20 @@ test('Back returns through the systems that were opened before a link’s first 
   }
 })
 
+test('a reload keeps an edit that was made while the link was opening', async () => {
+  history.pushState(null, '', '#/about')
+  const first = await page()
+  const { useSession } = await import('../../../src/app/state/session/session.ts')
+  const shown = new Promise((resolve) => useSession.subscribe(({ lab }) => lab && resolve(lab)))
+  follow('#/circuit-breaker/play?at=3000')
+  await shown
+  first.restartWithSeed(77)
+  unload()
+  const again = await page()
+  await until(() => expect(again.state().frame).toBeDefined())
+  expect(again.state().frame?.scenario.seed).toBe(77)
+})
+
 const TIMED = '/circuit-breaker/play?acts=3000:kill;8000:failuresToOpen=3;12000:heal&failuresToOpen=9&at=25000'
 const REPLAYED = {
   run: '/circuit-breaker/play?acts=3000:kill;12000:heal&failuresToOpen=3&at=25000&versus=failuresToOpen=9',

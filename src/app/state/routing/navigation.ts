@@ -213,10 +213,18 @@ function showRun(visit: Visit, opened: ReadLab, isRestored: boolean): void {
   const play = saved?.playing ?? options.playing ?? opened.shared.position === undefined
   const origin = isRestored ? saved : { received: link.includes('?') ? link : undefined }
   const openOptions = { ...origin, play, captionAt: options.captionAt }
-  void showLab(opened, openOptions, isPlay ? PLAY : undefined).then(() => finishOpening(visit, options))
+  const opening = showLab(opened, openOptions, isPlay ? PLAY : undefined)
   applyDisplayOptions(options)
   comparisonOrigin.current = saved?.comparisonOrigin
   setUndoHistory(saved && readUndoHistory(saved, useLoadedLabs.getState().labs))
+  // A long run takes seconds to open, and an edit made meanwhile must survive a reload.
+  const unsubscribe = useSession.subscribe(({ past }, before) => {
+    if (past !== before.past && isLabShown(visit) && !isEmbedded) setActiveHistoryEntry(visit.entryId)
+  })
+  void opening.then(() => {
+    unsubscribe()
+    return finishOpening(visit, options)
+  })
 }
 
 /** Opens what needs the run's first frame: Why and the walkthrough. */
