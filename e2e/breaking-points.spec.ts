@@ -1,7 +1,16 @@
 import { expect, type Page } from '@playwright/test'
 import { findBreakingPoints, importConfig } from '../src/api/index.ts'
 import { test } from './fixtures.ts'
-import { button, collectErrors, findViolations, openAllSettings, openAt, openTab, otherRun } from './page.ts'
+import {
+  button,
+  collectErrors,
+  findViolations,
+  openAllSettings,
+  openAt,
+  openTab,
+  otherRun,
+  waitForLab,
+} from './page.ts'
 
 const PROBE = 'livenessProbe:\n  periodSeconds: 10\n  failureThreshold: 3\n'
 const NGINX = 'limit_req_zone $host zone=api:1m rate=90r/s;\nlimit_req zone=api burst=200 nodelay;'
@@ -220,6 +229,23 @@ test('Reset restores the file’s value, and a change stays in reach from anothe
   await button(page, 'Open Rate limiting').click()
   await button(page, 'Export changes').click()
   await expect(page.getByRole('dialog')).toContainText('burst=49')
+})
+
+test('Reset restores the file’s value after a change during another lab’s test run', async ({ page }) => {
+  const hpa = 'kind: HorizontalPodAutoscaler\nspec:\n  minReplicas: 3\n  maxReplicas: 12\n'
+  await importText(page, 'autoscaling', `${hpa}---\n${PROBE}`, /^Import a HorizontalPodAutoscaler/)
+  await result(page, 'How slow may a start be?').getByRole('button', { name: 'Show it break' }).click()
+  const lab = page.getByRole('main', { name: 'Health checks' })
+  await expect(lab).toContainText(/A start of up to \d+.s holds/)
+  await waitForLab(page)
+  const threshold = page.locator('[data-param="liveFall"]').first()
+  await threshold.getByRole('textbox').fill('9')
+  await threshold.getByRole('textbox').press('Enter')
+  await expect(lab).toContainText(/A start of up to 1.min/)
+  await button(page, 'Back to the breaking points').click()
+  await expect(finished(page)).toContainText('1 setting differs from your file.')
+  await threshold.getByRole('button', { name: /^Reset/ }).click()
+  await expect(threshold.getByRole('textbox')).toHaveValue(/^3/)
 })
 
 test('a question that is answered in another lab is in view on a phone', async ({ page }) => {

@@ -2,6 +2,7 @@ import { rememberLast } from '../../../../base/remember.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../../contract/param.ts'
 import { PLAY } from '../../../../contract/play.ts'
+import { useImportedConfig } from '../../../state/page/imported-config.ts'
 import { selectReceivedScenario } from '../../../state/page/received.ts'
 import { useTaskOpening } from '../../../state/session/design-opening.ts'
 import { useShownParams } from '../../../state/session/displayed-run.ts'
@@ -30,7 +31,10 @@ export function useSettings(lab: AnyLab): EditedSettings {
   const stepParams = useLesson((state) => state.active?.initial)
   const taskParams = useTaskOpening(({ params }) => (preset === PLAY ? params : undefined))
   const given = useSession(selectImportedParams)
-  const baseline = stepParams ?? taskParams ?? given ?? presetParamsOf(lab, preset, presetVersion)
+  // The run's link can already include the user's changes, so the file's own values take precedence.
+  const configured = useImportedConfig()?.settings
+  const imported = given && { ...given, ...configured }
+  const baseline = stepParams ?? taskParams ?? imported ?? presetParamsOf(lab, preset, presetVersion)
   const values = useShownParams() ?? baseline
   return { values, baseline }
 }
