@@ -378,6 +378,11 @@ test('the caption of an outage can be read before the breaker’s response repla
   expect([caption.includes('went **down**'), readingTime(caption) <= 2300]).toEqual([true, true])
 })
 
+test('fencing that rejects only stale writes is credited with that, although none was valid', async () => {
+  const { askEnding } = await tell('distributed-lock/play?v=2&workTime=8000&heartbeat=0&at=30000')
+  expect(await askEnding()).toMatch(/accepted 0 stale writes instead of 7\..* rejected/)
+})
+
 test('Why counts an acquire timeout as harm', async () => {
   const { why } = await tell('distributed-lock/play?v=2&acts=13960:workTime=5000;17924:workTime=4000&at=26025')
   expect(why).toMatch(/as a result \d+ attempts? to acquire the lock timed out/)
