@@ -185,7 +185,10 @@ function describeAction(
 function describeVariation({ lab, outcomes, resolved, scenario, subject }: Case, wording: Wording): ComparisonSummary {
   const { other } = resolved
   if (resolved.name === '' && other.kind === 'resized') return toNotice('Both runs have the same actions.')
-  if (resolved.name === '') return toNotice('Both runs have the same settings. Drag a setting to change your run.')
+  if (resolved.name === '')
+    return toNotice(
+      'Both runs have the same settings. Drag a setting of the mechanism to change your run. Load and faults apply to both.',
+    )
   const isOfDesign = designOf(scenario.params) !== designOf(resolved.scenario.params)
   const ownName = resolved.ownName ?? `${inSentence(resolved.ownLabel)}’s ${isOfDesign ? 'design' : 'settings'}`
   const isOfMechanism = other.kind === 'settings' && Object.keys(other.overrides).some((key) => isTunable(lab, key))

@@ -127,7 +127,7 @@ test.each<[OtherRun, Values, Judging, string]>([
     SETTINGS,
     {},
     { resolved: { name: '' }, period: { end: 'open' } },
-    'Both runs have the same settings. Drag a setting to change your run.',
+    'Both runs have the same settings. Drag a setting of the mechanism to change your run. Load and faults apply to both.',
   ],
   [SETTINGS, { failed: [1, 2] }, {}, 'With your run’s settings, 1 failed instead of 2.'],
   [SETTINGS, { failed: [1, 2] }, { resolved: { ownName: 'TTL at 6 s' } }, 'With TTL at 6 s, 1 failed instead of 2.'],
