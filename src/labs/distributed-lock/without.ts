@@ -76,18 +76,18 @@ export const without = defineWithout<typeof params, LockWorld>({
       // The wait varies by chance, with the time between the last heartbeat and the crash.
       isNoisy: true,
     },
-    gaveUp: {
-      label: 'Acquire timeouts',
-      text: '{n} {attempt|attempts} to acquire the lock timed out',
-      read: ({ totals }) => totals.gaveUp,
-      isNoisy: true,
-    },
     writes: {
       label: 'Valid writes',
       text: 'the storage accepted {n} valid {write|writes}',
       read: ({ totals }) => totals.accepted - totals.conflicts,
       isBenefit: true,
       margin: 3,
+      isNoisy: true,
+    },
+    gaveUp: {
+      label: 'Acquire timeouts',
+      text: '{n} {attempt|attempts} to acquire the lock timed out',
+      read: ({ totals }) => totals.gaveUp,
       isNoisy: true,
     },
     renewals: {
