@@ -94,6 +94,23 @@ for (const colorScheme of ['light', 'dark'] as const) {
   })
 }
 
+test('a closed dialog returns the focus once, and does not take it back from the next control', async ({ page }) => {
+  await page.goto('./#/circuit-breaker/play?at=1000')
+  await waitForLab(page)
+  await button(page, 'Share').press('Enter')
+  // Escape closes the element at once, and the page hears of that only in a later task.
+  const returned = await page.getByRole('dialog').evaluate((dialog: HTMLDialogElement) => {
+    dialog.close()
+    const text = document.activeElement?.textContent
+    document.querySelector<HTMLElement>('.play-button')?.focus()
+    return text
+  })
+  expect(returned).toContain('Share')
+  await expect(page.locator('dialog')).toHaveCount(0)
+  await runFor(page, 100)
+  await expect(button(page, 'Play')).toBeFocused()
+})
+
 test('a keyboard user can find a lab, pause, step, change speed, act and read Why', async ({ page }) => {
   await page.goto('./')
   await expect(page.locator('.showcase .d-drawing')).toBeVisible()

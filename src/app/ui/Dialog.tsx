@@ -20,9 +20,11 @@ export function Dialog({ onClose, title, shape = 'normal', hideTitle = false, on
   const id = useId()
   useEffect(() => {
     const before = document.activeElement
-    dialog.current?.showModal()
+    const element = dialog.current
+    element?.showModal()
     return () => {
-      if (before instanceof HTMLElement) before.focus()
+      // After Escape, the browser has already restored the focus, and the user may have moved it since.
+      if (element?.open && before instanceof HTMLElement) before.focus()
     }
   }, [])
   return (
