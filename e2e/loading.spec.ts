@@ -61,6 +61,30 @@ test('a press on an arrow selects it, even if the font redraws the diagram befor
   await expect(button(page, 'Make it happen')).toBeVisible()
 })
 
+for (const [size, height] of [
+  [LAPTOP, 67],
+  [PHONE, 56],
+] as const) {
+  for (const route of ['circuit-breaker/play', 'circuit-breaker?lesson=2']) {
+    test(`${route}: playback has its height before its timeline loads, at a width of ${size.width} px`, async ({
+      page,
+    }) => {
+      await page.setViewportSize(size)
+      const released = Promise.withResolvers<void>()
+      await page.route('**/assets/workbench-*.js', (file) => released.promise.then(() => file.continue()))
+      await page.goto(`./#/${route}`, { waitUntil: 'commit' })
+      const bar = page.locator('#root .playback')
+      const timeline = bar.getByRole('slider')
+      await bar.waitFor()
+      expect((await bar.boundingBox())!.height).toBe(height)
+      await expect(timeline).toHaveCount(0)
+      released.resolve()
+      await timeline.waitFor()
+      expect((await bar.boundingBox())!.height).toBe(height)
+    })
+  }
+}
+
 test('the frame appears in the user’s theme before the scripts, and reports if they fail', async ({ page }) => {
   const held: (() => Promise<void>)[] = []
   await page.route('**/assets/index-*.js', (route) => held.push(() => route.abort()))
