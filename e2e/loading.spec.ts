@@ -1,8 +1,15 @@
 import { expect, type Page } from '@playwright/test'
 import { testUncached as test } from './fixtures.ts'
 import { findBudget, openWithinBudget } from './loading-budget.ts'
-import { button, collectErrors } from './page.ts'
+import { button, collectErrors, waitForLab } from './page.ts'
 import { LAPTOP, PHONE } from './windows.ts'
+
+/** Holds back the responses for some files, and returns the function that lets them load. */
+async function holdFiles(page: Page, pattern: string | RegExp): Promise<() => void> {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  await page.route(pattern, (route) => promise.then(() => route.continue()))
+  return resolve
+}
 
 // Each lab's journey checks the budget of the route that it opens.
 for (const route of ['#/', '#/system']) {
@@ -44,11 +51,7 @@ test('Play’s fonts wait for the column of its charts', async ({ page }) => {
 })
 
 test('a press on an arrow selects it, even if the font redraws the diagram before the release', async ({ page }) => {
-  let release = (): void => undefined
-  const released = new Promise<void>((resolve) => {
-    release = resolve
-  })
-  await page.route(/\.woff2$/, (route) => released.then(() => route.continue()))
+  const release = await holdFiles(page, /\.woff2$/)
   await page.goto('./#/circuit-breaker/play?acts=3000:kill&at=8000')
   await page.locator('.fault-button').first().waitFor()
   const label = page.locator('#view .diagram .d-label[data-part$="closes"]')
@@ -70,19 +73,43 @@ for (const [size, height] of [
       page,
     }) => {
       await page.setViewportSize(size)
-      const released = Promise.withResolvers<void>()
-      await page.route('**/assets/workbench-*.js', (file) => released.promise.then(() => file.continue()))
+      const release = await holdFiles(page, '**/assets/workbench-*.js')
       await page.goto(`./#/${route}`, { waitUntil: 'commit' })
       const bar = page.locator('#root .playback')
       const timeline = bar.getByRole('slider')
       await bar.waitFor()
       expect((await bar.boundingBox())!.height).toBe(height)
       await expect(timeline).toHaveCount(0)
-      released.resolve()
+      release()
       await timeline.waitFor()
       expect((await bar.boundingBox())!.height).toBe(height)
     })
   }
+}
+
+for (const [query, guides] of [
+  ['at=1000', 1],
+  ['failuresToOpen=7&at=1000', 0],
+] as const) {
+  test(`?${query} keeps room for the guide only if the guide will come`, async ({ page }) => {
+    const release = await holdFiles(page, '**/assets/GuideBar-*.js')
+    await page.goto(`./#/circuit-breaker/play?${query}`, { waitUntil: 'commit' })
+    await waitForLab(page)
+    await expect(page.locator('#root .guide[data-loading]')).toHaveCount(guides)
+    release()
+    await expect(page.locator('#root .guide-main')).toHaveCount(guides)
+  })
+}
+
+for (const gesture of ['focus', 'hover'] as const) {
+  test(`a setting shows its help after a ${gesture} that came before the tooltips had loaded`, async ({ page }) => {
+    const release = await holdFiles(page, '**/assets/Tooltip-*.js')
+    await page.goto('./#/circuit-breaker/play?at=1000', { waitUntil: 'commit' })
+    await page.locator('#root [data-param="arrivalRate"]').getByRole('slider')[gesture]()
+    await expect(page.locator('.hint')).toHaveCount(0)
+    release()
+    await expect(page.locator('.hint')).toContainText('Requests sent per second')
+  })
 }
 
 test('the frame appears in the user’s theme before the scripts, and reports if they fail', async ({ page }) => {
@@ -100,11 +127,7 @@ test('the frame appears in the user’s theme before the scripts, and reports if
 
 /** Opens an address without the application's script, and returns the function that lets it load. */
 async function openPoster(page: Page, address: string): Promise<() => void> {
-  let release = (): void => undefined
-  const released = new Promise<void>((resolve) => {
-    release = resolve
-  })
-  await page.route('**/assets/index-*.js', (route) => released.then(() => route.continue()))
+  const release = await holdFiles(page, '**/assets/index-*.js')
   await page.goto(address, { waitUntil: 'commit' })
   await expect(page.locator('.poster')).toBeVisible()
   return release

@@ -9,9 +9,17 @@ const RESTING_DISTANCE = 4
 const isRestingAt = (press: MouseEvent | undefined, event: MouseEvent): boolean =>
   press !== undefined && Math.hypot(event.clientX - press.clientX, event.clientY - press.clientY) <= RESTING_DISTANCE
 
+/** Finds the element that got the keyboard's focus, or the mouse without a press, while this file was loading. */
+function findAwaitingHint(): Element | undefined {
+  const focused = document.querySelector(':focus-visible')?.closest('[data-hint]')
+  // A touch screen leaves `:hover` on what was last tapped.
+  const hovered = matchMedia('(hover: hover)').matches && document.querySelector('[data-hint]:hover:not(:focus-within)')
+  return focused ?? (hovered || undefined)
+}
+
 /** Shows the `data-hint` text of the hovered or keyboard-focused element. */
 export default function Tooltip() {
-  const [shown, setShown] = useState<Element>()
+  const [shown, setShown] = useState(findAwaitingHint)
   const tooltip = useRef<HTMLDivElement>(null)
   const [text, setText] = useState<string | null>(null)
   // A press can change the hint of the focused element, as when a fault's button becomes its repair.
