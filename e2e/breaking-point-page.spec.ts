@@ -1,7 +1,7 @@
 import { type Browser, expect, type Locator, type Page } from '@playwright/test'
 import { findBreakingPoints } from '../src/api/index.ts'
 import { test } from './fixtures.ts'
-import { button, openAt } from './page.ts'
+import { button, openAt, waitForTerms } from './page.ts'
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true }
 /** What an import of nothing but a liveness probe opens. */
@@ -138,6 +138,7 @@ test.describe('on a phone', () => {
   test('Restore previous branch has its own row inside playback', async ({ page }) => {
     await openAt(page, '/health-checks/play', 25_000)
     await page.keyboard.press('Home')
+    await waitForTerms(page)
     // The first tap defines the button's term.
     await button(page, 'Hang a process').tap()
     await page.locator('.term-note').getByRole('button', { name: 'Hang a process' }).tap()

@@ -1,4 +1,5 @@
-import { type BrowserContext, type BrowserContextOptions, test as base, type Page } from '@playwright/test'
+import { type BrowserContext, type BrowserContextOptions, test as base, expect, type Page } from '@playwright/test'
+import { labIds } from '../src/labs/catalog.ts'
 import { installClock } from './lockstep.ts'
 import { chooseNoStops } from './page.ts'
 
@@ -30,16 +31,23 @@ async function overlayPhoneScrollbars(context: BrowserContext): Promise<void> {
   })
 }
 
+const routeOf = (address: string): string | undefined => /#\/([^/?]*)/.exec(address)?.[1]
+
 /**
  * The page names its lab's file in the address, so `goto('./#…')` would load the site again. Tests use it to follow a
- * link within the page, which changes only the fragment.
+ * link within the page, which changes only the fragment. A lab stays on screen until the next has loaded, so `goto`
+ * waits for that change. Otherwise a test could act on the lab that it meant to leave.
  */
 function keepFileOnGoto(context: BrowserContext): void {
   context.on('page', (page) => {
     const goto = page.goto.bind(page)
-    page.goto = (address, options) => {
-      const isWithinPage = address.startsWith('./#') && page.url().includes('.html')
-      return goto(isWithinPage ? page.url().replace(/#.*/, '') + address.slice(2) : address, options)
+    page.goto = async (address, options) => {
+      if (!address.startsWith('./#') || !page.url().includes('.html')) return goto(address, options)
+      const [from = '', to = ''] = [page.url(), address].map(routeOf)
+      const titleToLeave = from !== to && labIds.includes(to) ? await page.title() : undefined
+      const response = await goto(page.url().replace(/#.*/, '') + address.slice(2), options)
+      if (titleToLeave) await expect(page).not.toHaveTitle(titleToLeave)
+      return response
     }
   })
 }

@@ -159,6 +159,11 @@ export async function waitForLab(page: Page): Promise<void> {
   await page.locator('.workbench [data-testid="clock"][data-event]').waitFor({ state: 'attached' })
 }
 
+/** Waits until the glossary has loaded. Until then, a tap on a term or a button defines nothing. */
+export async function waitForTerms(page: Page): Promise<void> {
+  await page.locator('[data-term]').first().waitFor({ state: 'attached' })
+}
+
 /**
  * Opens a lab route as a returning user and waits for the first frame. A bare route is replaced by the lab's opening
  * preset, so that no lesson starts.

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { findCutParts } from './in-view.ts'
 import { runFor, runUntil } from './lockstep.ts'
-import { button, collectErrors, openAt, openLab, openTab, showVisual } from './page.ts'
+import { button, collectErrors, openAt, openLab, openTab, showVisual, waitForTerms } from './page.ts'
 import { TOUCH_PHONE } from './windows.ts'
 
 const SMALL_WINDOWS = [
@@ -92,6 +92,7 @@ test.describe('on a phone', () => {
     await page.getByRole('link', { name: /^1 Circuit breaker/ }).tap()
     await expectWhole(diagram, '.caption-text', '.play-hint', '[data-param="arrivalRate"] .slider', '.fault-button')
     await expect(page.locator('[data-more-below]')).toBeVisible()
+    await waitForTerms(page)
     // The name lies under the button that takes the backend down.
     await page.locator('[data-object="backend"] h2').tap({ force: true, position: { x: 20, y: 7 } })
     await expect(page.locator('.term-note strong')).toHaveText('backend')

@@ -13,6 +13,7 @@ import {
   openView,
   openWalkthrough,
   showVisual,
+  waitForTerms,
 } from './page.ts'
 import { LANDSCAPE, PHONE, TOUCH_PHONE } from './windows.ts'
 
@@ -70,6 +71,7 @@ test.describe('on a phone', () => {
       await expect(noteOf(page)).toBeHidden()
     }
     await openAt(page, '/distributed-lock/play', 3000)
+    await waitForTerms(page)
     for (const size of [{ width: 750, height: 342 }, LANDSCAPE, PHONE]) {
       await page.setViewportSize(size)
       await expect.poll(() => findCutParts(page, ['[data-object="storage"]', '.guide-next'])).toEqual([])
@@ -151,6 +153,7 @@ test.describe('on a phone', () => {
 
   test('a tap on the lab’s name opens the list of labs, although the name has a term', async ({ page }) => {
     await openAt(page, '/gossip/play', 500)
+    await waitForTerms(page)
     await page.locator('.play-hint .term').first().waitFor()
     await page.locator('.switcher-name').tap({ position: { x: 40, y: 22 } })
     await expect(page.getByRole('option', { name: /^Backpressure/ })).toBeVisible()
