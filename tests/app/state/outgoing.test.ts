@@ -75,3 +75,17 @@ test('a note’s bookmark has no comments, because notes are handed in', async (
   addBookmark(app.state(), undefined)
   expectOnlyNeededText(/#\/\S+&end/.exec(getNotesMarkdown())?.[0])
 })
+
+test('a link made while a comparison of settings is opening has that comparison’s run', async () => {
+  await visit('#/circuit-breaker/play?acts=5000:kill;14000:failuresToOpen=4&at=14000')
+  const { currentRunUrl } = await import('../../../src/app/features/sharing/share/share-url.ts')
+  const { compareSettings } = await import('../../../src/app/state/run/compare-settings.ts')
+  compareSettings()
+  const early = currentRunUrl(true, undefined)
+  await settle()
+  const { scenario } = app.state().frame!
+  expect(scenario.acts).toHaveLength(1)
+  await visit(new URL(early!).hash)
+  expect(app.state().frame).toMatchObject({ scenario, position: { time: 14_000 } })
+  expect(app.state().comparison).toMatchObject({ kind: 'settings', overrides: { failuresToOpen: 5 } })
+})

@@ -239,20 +239,16 @@ const reportUnreachable = (): void => showNotice('The server cannot be reached.'
 export const createRetryActions = (again: (() => void) | undefined): readonly NoticeAction[] =>
   recoveryActions(again, reportUnreachable)
 
-/** Returns the shareable state at the current position, or undefined before the first frame. */
-export const toSharedScenario = ({
-  frame,
-  breakpoints,
-  goalSettings,
-  comparison,
-}: Session): SharedScenario | undefined =>
-  frame && {
-    scenario: frame.scenario,
-    position: frame.position,
-    breakpoints,
-    ...goalSettings,
-    otherRun: toOtherRun(comparison),
-  }
+/**
+ * Returns the shareable state at the current position, or undefined before the first frame. While a run is opening, it
+ * is that run's, because the comparison and the goals already belong to it.
+ */
+export function toSharedScenario(session: Session): SharedScenario | undefined {
+  const { frame, breakpoints, goalSettings, comparison } = session
+  if (!frame) return undefined
+  const { scenario, position } = pendingOpen.current ? getPlayState({ ...session, borrowing: undefined })! : frame
+  return { scenario, position, breakpoints, ...goalSettings, otherRun: toOtherRun(comparison) }
+}
 
 function encodeWholeLink(shared: SharedScenario): string {
   const lab = getLoadedLab(shared.scenario.lab)
