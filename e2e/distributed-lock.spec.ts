@@ -26,10 +26,18 @@ test('the search finds and opens a violation without fencing, and finds none wit
   await expect(page.locator('.caption')).toContainText('Conflict')
   await expect(page).toHaveURL(/#\/distributed-lock\/.*at=/)
 
+  // The search is started before the worker has confirmed the new setting.
+  const responses = await page.workers()[0]!.evaluateHandle(() => {
+    const post = self.postMessage.bind(self)
+    const { promise, resolve } = Promise.withResolvers<void>()
+    self.postMessage = (message: unknown) => void promise.then(() => post(message))
+    return { release: resolve }
+  })
   await page.getByRole('combobox', { name: 'Fencing token check' }).selectOption('published')
   await openTool(page, 'Goals')
   await card.getByLabel('Number of runs').fill('60')
   await card.getByRole('button', { name: 'Search with these settings' }).click()
+  await responses.evaluate(({ release }) => release())
   await card.getByText(/No violation found in 60 runs. This is not a proof/).waitFor()
   expect(errors).toEqual([])
 })

@@ -19,9 +19,9 @@ import { getPlayState } from '../page/play-state.ts'
 import type { PlayState } from '../session/session.ts'
 import { getSettingsComparison, type Session, useSession } from '../session/session.ts'
 import { compare, compareWith, showDifference } from './compare.ts'
-import { play } from './playback.ts'
+import { afterPendingCommands, play } from './playback.ts'
 import { isChangePending, pushUndoStep, showVariation, varyRun } from './run.ts'
-import { getPendingOpenCommand, sendCommand } from './simulation-connection.ts'
+import { getPendingOpenCommand } from './simulation-connection.ts'
 
 const lastPlan = rememberLast(planSettingsComparison)
 
@@ -59,13 +59,9 @@ function planInBuilder({ lab, past }: Session, run: PlayState): SettingsComparis
  * alike. A change that was made just before is awaited, because the earlier settings are read from the run's acts.
  */
 export function compareSettings(): void {
-  const { opened, comparison } = useSession.getState()
+  const { comparison } = useSession.getState()
   if (!isChangePending()) openSettingsComparison()
-  else
-    void sendCommand({ kind: 'resume' }).then(() => {
-      const session = useSession.getState()
-      if (session.opened === opened && session.comparison === comparison) openSettingsComparison()
-    })
+  else afterPendingCommands(() => useSession.getState().comparison === comparison && openSettingsComparison())
 }
 
 function openSettingsComparison(): void {

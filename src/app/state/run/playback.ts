@@ -49,15 +49,20 @@ function hold(): void {
   useSession.setState({ playing: false, stop: undefined })
 }
 
+/** Calls `act` once the worker has answered the commands sent so far, unless another run has opened by then. */
+export function afterPendingCommands(act: () => void): void {
+  const { opened } = useSession.getState()
+  void sendCommand({ kind: 'resume' }).then(() => useSession.getState().opened === opened && act())
+}
+
 /**
  * Pauses and takes a step. If a run is still opening, the step waits for it, because it would otherwise start from a
  * position on the way.
  */
 function takeStep(step: () => void): void {
   hold()
-  const { opened } = useSession.getState()
-  if (!getPendingOpenCommand()) step()
-  else void sendCommand({ kind: 'resume' }).then(() => useSession.getState().opened === opened && step())
+  if (getPendingOpenCommand()) afterPendingCommands(step)
+  else step()
 }
 
 /** Steps forward by `count` events, or backward if it is negative. Steps in quick succession add up. */

@@ -8,7 +8,9 @@ import type { JobResult } from '../../../../worker/protocol.ts'
 import { formatJobProgress, useBackgroundJob } from '../../../state/jobs/use-job.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { explainTransition } from '../../../state/run/inspection.ts'
+import { afterPendingCommands } from '../../../state/run/playback.ts'
 import { openScenario } from '../../../state/run/run.ts'
+import { isMovePending } from '../../../state/run/simulation-connection.ts'
 import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
@@ -37,11 +39,13 @@ function SearchCard({ lab, search }: CardProps) {
   /** The seed changes with each search, so that it explores different runs. */
   const [seed, setSeed] = useState(1)
   const result = job.progress?.result.kind === 'search' ? job.progress.result : undefined
-  const start = (): void => {
+  const searchShownSettings = (): void => {
     const params = useSession.getState().frame?.params ?? {}
     job.start({ kind: 'search', lab: lab.id, search: search.key, params, seed, runs })
     setSeed(seed + 1)
   }
+  // A setting that was just changed reaches the frame only with the worker's response.
+  const start = (): void => (isMovePending() ? afterPendingCommands(searchShownSettings) : searchShownSettings())
   return (
     <article className="card" aria-label={search.title}>
       <h3>
