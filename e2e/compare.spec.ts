@@ -13,6 +13,7 @@ import {
   openTool,
   otherRun,
 } from './page.ts'
+import { findChunk } from './site.ts'
 import { HALF_SCREEN, LAPTOP, PHONE, PROJECTOR, TOUCH_PHONE } from './windows.ts'
 
 test('one switch shows the same run without the mechanism, and Start over can be undone', async ({ page }) => {
@@ -114,6 +115,9 @@ test.describe('on a phone', () => {
     const errors = collectErrors(page)
     const outage = 'openWait=15000&acts=2000:kill;6000:heal&at=20000&speed=2&playing=true'
     await page.goto(`./#/circuit-breaker/play?${outage}&say=Can+you+do+better%3F`)
+    // The test's clock could pass the incident before the code that pauses there has loaded.
+    await page.locator('#root .received-link').waitFor()
+    await page.evaluate(`import('./assets/${findChunk('received-pause')}')`)
     await runUntil(page, page.locator('.announcer', { hasText: /./ }))
     await expect(page.locator('.announcer')).toHaveText('Message: Can you do better?')
     await runUntil(page, button(page, 'Play'))

@@ -44,7 +44,9 @@ function keepFileOnGoto(context: BrowserContext): void {
     page.goto = async (address, options) => {
       if (!address.startsWith('./#') || !page.url().includes('.html')) return goto(address, options)
       const [from = '', to = ''] = [page.url(), address].map(routeOf)
-      const titleToLeave = from !== to && labIds.includes(to) ? await page.title() : undefined
+      // All slides have the same title.
+      const isOtherLab = from !== to && labIds.includes(to) && !address.includes('slide=')
+      const titleToLeave = isOtherLab ? await page.title() : undefined
       const response = await goto(page.url().replace(/#.*/, '') + address.slice(2), options)
       if (titleToLeave) await expect(page).not.toHaveTitle(titleToLeave)
       return response
