@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { specOf } from '../../../src/contract/derive.ts'
 import { designOf } from '../../../src/contract/design/design-slot.ts'
 import { parseLink } from '../../../src/scenario/sharing/link-text.ts'
@@ -88,4 +88,18 @@ test('a link made while a comparison of settings is opening has that comparisonâ
   await visit(new URL(early!).hash)
   expect(app.state().frame).toMatchObject({ scenario, position: { time: 14_000 } })
   expect(app.state().comparison).toMatchObject({ kind: 'settings', overrides: { failuresToOpen: 5 } })
+})
+
+test('the address gets a change at the start of a playing run, however late the worker confirms it', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  await visit('#/circuit-breaker/play?failuresToOpen=6&at=0')
+  app.play()
+  expect(app.state()).toMatchObject({ playing: true, frame: { position: { time: 0 } } })
+  app.setParam('failuresToOpen', 7)
+  vi.advanceTimersByTime(1000)
+  expect(location.hash).toContain('failuresToOpen=6')
+  await settle(() => app.state().frame?.params['failuresToOpen'] === 7)
+  vi.advanceTimersByTime(1000)
+  expect(location.hash).toContain('failuresToOpen=7')
 })

@@ -327,7 +327,10 @@ export function setParam(name: string, value: ParamValue): void {
 async function sendChange(set: ParamValues): Promise<Frame> {
   unconfirmed = set
   const frame = await intervene({ set })
-  if (unconfirmed === set) unconfirmed = undefined
+  if (unconfirmed !== set) return frame
+  unconfirmed = undefined
+  // This has the address written again. A change that adds no act, as at the start of a run, would otherwise miss it.
+  useSession.setState({ requested: undefined })
   return frame
 }
 

@@ -160,7 +160,7 @@ export interface Session {
       }
     | undefined
   /** The settings that the user changed last, before the simulation has confirmed them. */
-  readonly requested?: ParamValues
+  readonly requested?: ParamValues | undefined
   /** The time range of the charts. */
   readonly view: TimeRange
   /** Charts show the whole run rather than its newest part. */
