@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { runUntil } from './lockstep.ts'
+import { holdResponses, runUntil } from './lockstep.ts'
 import { button, collectErrors, findViolations, openAt, openLab, openTool, openView, playUntil } from './page.ts'
 
 test('pressing P pauses the holder', async ({ page }) => {
@@ -27,17 +27,12 @@ test('the search finds and opens a violation without fencing, and finds none wit
   await expect(page).toHaveURL(/#\/distributed-lock\/.*at=/)
 
   // The search is started before the worker has confirmed the new setting.
-  const responses = await page.workers()[0]!.evaluateHandle(() => {
-    const post = self.postMessage.bind(self)
-    const { promise, resolve } = Promise.withResolvers<void>()
-    self.postMessage = (message: unknown) => void promise.then(() => post(message))
-    return { release: resolve }
-  })
+  const release = await holdResponses(page)
   await page.getByRole('combobox', { name: 'Fencing token check' }).selectOption('published')
   await openTool(page, 'Goals')
   await card.getByLabel('Number of runs').fill('60')
   await card.getByRole('button', { name: 'Search with these settings' }).click()
-  await responses.evaluate(({ release }) => release())
+  await release()
   await card.getByText(/No violation found in 60 runs. This is not a proof/).waitFor()
   expect(errors).toEqual([])
 })

@@ -161,3 +161,14 @@ export async function runUntil(page: Page | Frame, goal: Locator | (() => Promis
     await tick(page, time < LONG_WAIT ? TICK : 2 * TICK)
   }
 }
+
+/** Holds back the simulation's responses, as on a slow device, and returns the function that delivers them. */
+export async function holdResponses(page: Page): Promise<() => Promise<void>> {
+  const gate = await page.workers()[0]!.evaluateHandle(() => {
+    const post = self.postMessage.bind(self)
+    const { promise, resolve } = Promise.withResolvers<void>()
+    self.postMessage = (message: unknown) => void promise.then(() => post(message))
+    return { open: resolve }
+  })
+  return () => gate.evaluate(({ open }) => open())
+}

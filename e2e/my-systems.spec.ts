@@ -61,6 +61,8 @@ test('two tabs that edit one system keep both versions', async ({ page, context 
   await expect(status(page)).toContainText('“My system” has a newer version')
   await setRate(page, '5')
   await expect(status(page)).toContainText('Saved as “My system 2”')
+  // An edit is saved at once, but the run that a reload restores has it only after the worker's response.
+  await expect(other).toHaveURL(/=50\b/)
   await other.reload()
   await waitForLab(other)
   await expect(status(other)).toContainText('Saved as “My system”')

@@ -127,7 +127,8 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   await expect(editor(page)).toContainText(/# Keep this comment.*to: edge.*workers: 9 # per replica/)
   await button(page, /^Undo/).click()
   await expect(editor(page)).toContainText(/to: end.*workers: 9/)
-  await front.click()
+  // The graph can still show the renamed service, which has the same title.
+  await page.getByLabel('Selection', { exact: true }).selectOption('end')
   await button(page, 'Play').click()
 
   await editor(page).press('ControlOrMeta+End')
