@@ -63,5 +63,5 @@ export function summarizeRun(lab: AnyLab, played: Played, versus?: ParamValues):
   const settings = listBriefly(listUnusualSettings(lab, played, versus), 'other changed settings')
   const lead = versus ? 'The sender’s run began' : 'It starts'
   if (actions) return `In the shared run, ${actions}.${settings && ` ${lead} with ${settings}.`}`
-  return settings ? `This run opened with ${settings}.` : 'The shared run has no actions or changed settings.'
+  return settings ? `This run began with ${settings}.` : 'The shared run has no actions or changed settings.'
 }

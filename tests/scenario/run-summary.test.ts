@@ -13,7 +13,7 @@ const errors = (at: number, connectionErrors: number): PlannedAct => ({ at, set:
 
 test.each<[PlannedAct[], ParamValues, string]>([
   [[], {}, 'The shared run has no actions or changed settings.'],
-  [[], { failuresToOpen: 2 }, 'This run opened with “Failures to open” at 2 calls.'],
+  [[], { failuresToOpen: 2 }, 'This run began with “Failures to open” at 2 calls.'],
   [
     [kill],
     { failuresToOpen: 2 },

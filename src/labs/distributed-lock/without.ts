@@ -101,7 +101,7 @@ export const without = defineWithout<typeof params, LockWorld>({
   },
   causes: {
     pausesAfterWrite: {
-      label: 'Pauses after the last write',
+      label: 'Lock holders that paused after their last write',
       text: '{n} {holder|holders} paused after the last write',
       read: ({ totals }) => totals.pausesAfterWrite,
     },
