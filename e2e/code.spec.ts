@@ -24,8 +24,8 @@ test('stepping highlights the lines of a transition, and Copy gives the source f
   await expect(highlighted(page, '// Trip.')).toHaveCount(0)
   await page.keyboard.press('Shift+Tab')
   await expect(button(page, 'Copy code')).toBeFocused()
-  await page.keyboard.press('Enter')
-  await expect(page.getByText('Copied.')).toBeAttached()
+  // The confirmation is brief, so the wait for it begins before the press.
+  await Promise.all([expect(page.getByText('Copied.')).toBeAttached(), page.keyboard.press('Enter')])
   const source = readFileSync('src/labs/circuit-breaker/solution/circuit-breaker.ts', 'utf8')
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(source)
   expect(errors).toEqual([])

@@ -70,7 +70,9 @@ for (const [screen, viewport] of screens.filter(([name]) => name !== 'desktop'))
     test('the home page shows its name and two doors', async ({ page }) => {
       await page.goto('./')
       await expect(page.locator('.brand').last()).not.toHaveCSS('font-size', '0px')
-      await expect(page.locator('.hero h2')).toHaveText(['Learn', 'Check your own system'])
+      // The live picture arrives later, with headings of its own.
+      await page.locator('#root .showcase h2').first().waitFor()
+      await expect(page.locator('.hero h2:not(.showcase h2)')).toHaveText(['Learn', 'Check your own system'])
       await page.locator('search').getByRole('button', { name: 'Symptoms' }).click()
       await page.getByRole('menuitem').first().click()
       await expect(page).toHaveURL(/#\/why\/./)
