@@ -16,6 +16,9 @@ export function formatShare(share: number): string {
   return share > 0.99 && share < 1 ? '>99%' : `${Math.round(100 * share)}%`
 }
 
+const measureGroups = (svg: SVGSVGElement): readonly DOMRect[] =>
+  [...svg.querySelectorAll('.d-group-box')].map((box) => box.getBoundingClientRect())
+
 function listObstacles({ svg, lines }: DiagramGraphics): readonly DOMRect[] {
   const boxes = [...svg.querySelectorAll('.d-shape, .d-patch, .d-head, .d-badge, .d-group-name')]
   const radius = LINE_RADIUS * svg.getScreenCTM()!.a
@@ -28,6 +31,10 @@ function listObstacles({ svg, lines }: DiagramGraphics): readonly DOMRect[] {
   return [
     ...boxes.map((box) => box.getBoundingClientRect()),
     ...points.map(({ x, y }) => new DOMRect(x - radius, y - radius, 2 * radius, 2 * radius)),
+    ...measureGroups(svg).flatMap(({ left, right, top, bottom, width, height }) => [
+      ...[left, right].map((x) => new DOMRect(x - radius, top, 2 * radius, height)),
+      ...[top, bottom].map((y) => new DOMRect(left, y - radius, width, 2 * radius)),
+    ]),
   ]
 }
 
@@ -35,7 +42,8 @@ function listObstacles({ svg, lines }: DiagramGraphics): readonly DOMRect[] {
 function place(label: SVGElement, group: SVGGElement, obstacles: readonly DOMRect[]): DOMRect {
   const matrix = group.getScreenCTM()!
   const drawing = group.ownerSVGElement!.getBoundingClientRect()
-  const { left, right, top, bottom } = group.querySelector('.d-shape')!.getBoundingClientRect()
+  const node = group.querySelector('.d-shape')!.getBoundingClientRect()
+  const { left, right, top, bottom } = node
   const others = [...group.ownerSVGElement!.querySelectorAll('.d-shape')]
     .filter((shape) => !group.contains(shape))
     .map((shape) => shape.getBoundingClientRect())
@@ -44,7 +52,9 @@ function place(label: SVGElement, group: SVGGElement, obstacles: readonly DOMRec
   const width = SIZE.width * unit
   const height = SIZE.height * unit
   const across = [(left + right - width) / 2, right - width, left, right - width / 2, left - width / 2]
-  const beside = [right + 4 * unit, left - width - 4 * unit]
+  // A group's frame leaves no room around its nodes, so the label may stand just outside it.
+  const frames = measureGroups(group.ownerSVGElement!).filter((frame) => overlapArea(frame, node) > 0)
+  const beside = [node, ...frames].flatMap((box) => [box.right + 4 * unit, box.left - width - 4 * unit])
   const down = [0, 0.25, 0.5, 0.75, 1].flatMap((out) => [top - out * height, bottom - (1 - out) * height])
   const candidates = [
     ...across.map((x) => [x, bottom + unit]),

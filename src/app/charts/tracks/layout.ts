@@ -7,7 +7,7 @@ const MARKED_LANE_HEIGHT = 28
 const MARKS_HEIGHT = 16
 /** The approximate width of a character of a lane's name, and the space around the name. */
 const CHAR_WIDTH = 5.8
-const NAME_MARGIN = 14
+const NAME_MARGIN = 18
 
 /** The least and the greatest useful height of a track's plot, in pixels. */
 export function trackHeight(track: Track, data: TrackData | undefined): { readonly min: number; readonly max: number } {

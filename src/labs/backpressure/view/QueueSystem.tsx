@@ -156,7 +156,7 @@ function ConsumerNode({ layout: { consumer: x, floor, isNarrow, road, width }, s
   const restore = hasSlowdown ? { act: 'heal' } : { param: 'consumerState', value: 'up' }
   const capacity = consumerState === 'stopped' ? 'stopped' : `up to ${formatRate(serviceRate)}`
   const pile: Required<Box> = isNarrow
-    ? [x - 38, road + 40, 76, floor - road - 40]
+    ? [x - 38, road + 46, 76, floor - road - 46]
     : [x + 50, road - 60, width - x - 48, 108]
   return (
     <>
