@@ -24,6 +24,7 @@ export function PlayColumns({ lab, layout }: { readonly lab: AnyLab; readonly la
   const isPhone = layout === 'phone'
   // A user's design is often tall, and then has to stand beside the picture.
   const hasDesign = useSession(({ design }) => design !== '')
+  const isStageCramped = usePanels((panels) => panels.isStageCramped === true)
   const controls = <SettingsColumn lab={lab} />
   const offNotice = lab.play?.off && <OffNotice lab={lab} />
   // A phone has the notice above its results, except that the breaking points come first.
@@ -47,7 +48,7 @@ export function PlayColumns({ lab, layout }: { readonly lab: AnyLab; readonly la
       {isPhone && steps}
       {!isLaptop && controls}
       {isLaptop ? (
-        <SideColumn id="right" givesWay={hasDesign}>
+        <SideColumn id="right" givesWay={hasDesign || isStageCramped}>
           {results}
         </SideColumn>
       ) : (

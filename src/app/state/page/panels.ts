@@ -14,6 +14,8 @@ interface PanelState {
   /** Whether the results take the place of the stage's visuals. */
   readonly isExpanded?: boolean
   readonly isWhyOpen?: boolean
+  /** The open tab's diagram did not fit the stage, so the results give way until the user leaves that tab. */
+  readonly isStageCramped?: boolean
   /** It is not stored like the other tabs, because showing it starts a search. */
   readonly showsBreakingPoints?: boolean
   readonly tool?: SideTool | undefined

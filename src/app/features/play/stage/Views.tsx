@@ -1,11 +1,12 @@
-import { useContext, useRef, useState } from 'react'
+import { type RefObject, useContext, useLayoutEffect, useRef, useState } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
+import { getDiagram } from '../../../../contract/display/diagram.ts'
 import { isTabInactive, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { isCode } from '../../../../contract/param.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
-import type { PhoneVisual } from '../../../state/page/panels.ts'
+import { type PhoneVisual, usePanels } from '../../../state/page/panels.ts'
 import { TRACES_VIEW } from '../../../state/page/traces.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { withInterpreter } from '../../../state/session/loaded-labs.ts'
@@ -13,7 +14,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { YAML_VIEW } from '../../../state/session/system.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
-import { toRem } from '../../../ui/text-scale.ts'
+import { toRem, useScaledSize } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { LabView } from './LabView.tsx'
 import { OutcomeCurveView, SweepMapView } from './MapView.tsx'
@@ -61,11 +62,25 @@ export function TabView(props: TabViewProps) {
   )
 }
 
+/** Asks for a wider stage once a diagram needs more height than its pane has, because a wider layout is lower. */
+function useRoomForDiagram(pane: RefObject<HTMLElement | null>, needed: number): void {
+  const [, height] = useScaledSize(pane)
+  const isCramped = height > 0 && needed > height
+  useLayoutEffect(() => {
+    if (isCramped) usePanels.setState({ isStageCramped: true })
+  }, [isCramped])
+  // Giving the width back as soon as the diagram fits would cut it again.
+  useLayoutEffect(() => () => usePanels.setState({ isStageCramped: false }), [])
+}
+
 function Pane(props: TabViewProps) {
-  const { natural, tab } = props
+  const { lab, natural, tab } = props
   const pane = useRef<HTMLDivElement>(null)
   const [heights, setHeights] = useState<DiagramHeights>()
   useScrollCue(pane)
+  // A sequence diagram is no lower in a wider pane.
+  const canWiden = tab.kind === 'diagram' && getDiagram(lab, tab.key).kind !== 'sequence'
+  useRoomForDiagram(pane, canWiden ? (heights?.min ?? 0) : 0)
   const isLabView = tab.kind === 'custom' && tab.key !== YAML_VIEW && tab.key !== TRACES_VIEW
   return (
     <div
