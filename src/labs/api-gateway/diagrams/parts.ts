@@ -18,7 +18,7 @@ const over = {
 
 const gates = defineFlow({
   title: 'Filters',
-  rows: { folded: ['. busy unknown forbidden', 'request before token scope after', '. . limited . passed'] },
+  rows: { folded: ['busy unknown forbidden', 'before token scope after', 'request limited . passed'] },
   subject: 'Request',
   nodes: {
     request: { label: 'Request', description: 'A request reaches the gateway.', shape: 'start' },
