@@ -19,16 +19,18 @@ export interface BackOff {
 
 export const createBackOff = (now: Millis): BackOff => ({ wait: 0, since: now })
 
-/** The backoff resets once a container has run for more than twice the maximum delay. */
-const hasExpired = ({ since }: BackOff, { max }: BackOffConfig, exited: Millis): boolean => exited - since > 2 * max
+/** The uptime after which the kubelet resets the backoff, whatever its maximum (`HasExpiredFunc` in `kubelet.go`). */
+const RESET_AFTER: Millis = 600_000
+
+const hasExpired = ({ since }: BackOff, exited: Millis): boolean => exited - since > RESET_AFTER
 
 /** Returns how long after its exit a container may restart. */
-export const getRestartDelay = (backOff: BackOff, config: BackOffConfig, exited: Millis): Millis =>
-  hasExpired(backOff, config, exited) ? 0 : backOff.wait
+export const getRestartDelay = (backOff: BackOff, exited: Millis): Millis =>
+  hasExpired(backOff, exited) ? 0 : backOff.wait
 
 /** Records a restart and computes the delay for the next one. */
 export function recordRestart(backOff: BackOff, config: BackOffConfig, exited: Millis, now: Millis): void {
-  const reset = backOff.wait === 0 || hasExpired(backOff, config, exited)
+  const reset = backOff.wait === 0 || hasExpired(backOff, exited)
   backOff.wait = Math.min(config.max, reset ? config.initial : 2 * backOff.wait)
   backOff.since = now
 }

@@ -127,10 +127,10 @@ export function createContainer(
 export const isRunning = ({ state }: Container): boolean => state !== 'waiting'
 
 /** Returns when the restart backoff expires, or Infinity while the container is running. */
-export function earliestStartTime(container: Container, config: ContainerConfig): Millis {
+export function earliestStartTime(container: Container): Millis {
   if (isRunning(container)) return Infinity
   if (container.generation === 0) return container.exited
-  return container.exited + getRestartDelay(container.backOff, config.backOff, container.exited)
+  return container.exited + getRestartDelay(container.backOff, container.exited)
 }
 
 /** `open` if a probe may be sent; otherwise the reason to skip it. */

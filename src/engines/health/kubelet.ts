@@ -29,7 +29,7 @@ function transition(container: Container, edge: ContainerEdge, a = 0, b = 0, c =
  */
 export function startContainer(container: Container, config: ContainerConfig, now: Millis): boolean {
   clearEdgeLog(container.trail)
-  const due = earliestStartTime(container, config)
+  const due = earliestStartTime(container)
   if (now < due) return false
   const waited = now - container.exited
   const wait = due - container.exited
@@ -62,7 +62,7 @@ export function exitContainer(container: Container, config: ContainerConfig, now
     const { check } = container.workers[kind]
     if (rule) abortRun(check, rule, check.run, now)
   }
-  const wait = getRestartDelay(container.backOff, config.backOff, now)
+  const wait = getRestartDelay(container.backOff, now)
   transition(container, container.state === 'stopping' ? 'stops' : 'crashes', now - container.startedAt, wait)
 }
 

@@ -43,7 +43,7 @@ export function advancePods(pods: Pods, config: PodsConfig, now: Millis, rng: Rn
     if (config.neverReady && pod.phase === 'starting') pod.due = Math.max(pod.due, now + 1)
     if (config.crashAfter === 0 || !isServing(pod) || now - pod.servingSince < config.crashAfter) continue
     const backOff = pods.backOffs.find((known) => known.pod === pod.id) ?? { ...createBackOff(now), pod: pod.id }
-    const start = now + getRestartDelay(backOff, backOffDefaults, now)
+    const start = now + getRestartDelay(backOff, now)
     recordRestart(backOff, backOffDefaults, now, start)
     const others = pods.backOffs.filter((other) => other !== backOff && instances.some(({ id }) => id === other.pod))
     pods.backOffs = [...others, backOff]

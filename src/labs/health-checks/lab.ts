@@ -27,7 +27,7 @@ const lab = defineLab({
   number,
   title,
   question,
-  semantics: 10,
+  semantics: 11,
   params,
   acts,
   model,

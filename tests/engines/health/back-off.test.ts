@@ -6,14 +6,14 @@ import { probesOf } from './kubelet-harness.ts'
 
 describe('restart backoff', () => {
   /** Returns the restart delays of a container that runs for `ran` each time. */
-  const waits = (ran: number, count: number): readonly number[] => {
+  const waits = (ran: number, count: number, config = backOffDefaults): readonly number[] => {
     const backOff = createBackOff(0)
     let now = 0
     return Array.from({ length: count }, () => {
       const exited = now + ran
-      const wait = getRestartDelay(backOff, backOffDefaults, exited)
+      const wait = getRestartDelay(backOff, exited)
       now = exited + wait
-      recordRestart(backOff, backOffDefaults, exited, now)
+      recordRestart(backOff, config, exited, now)
       return wait / 1000
     })
   }
@@ -27,6 +27,12 @@ describe('restart backoff', () => {
     expect(waits(600_001, 3)).toEqual([0, 0, 0])
   })
 
+  test('resets after the same uptime with a lower maximum', () => {
+    const config = { initial: 2000, max: 8000 }
+    expect(waits(600_000, 3, config)).toEqual([0, 2, 4])
+    expect(waits(600_001, 3, config)).toEqual([0, 0, 0])
+  })
+
   test('expires exactly at its deadline', () => {
     const config = probesOf({})
     const container = createContainer(0, config, 0)
@@ -36,7 +42,7 @@ describe('restart backoff', () => {
     }
     crash(0)
     crash(100)
-    expect(earliestStartTime(container, config)).toBe(10_200)
+    expect(earliestStartTime(container)).toBe(10_200)
     expect(startContainer(container, config, 10_199)).toBe(false)
     expect(startContainer(container, config, 10_200)).toBe(true)
   })

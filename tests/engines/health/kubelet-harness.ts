@@ -66,7 +66,7 @@ export class KubeletHarness {
     const left = [...crashes]
     for (;;) {
       const times = probeKinds.flatMap((kind) => (this.#config.probes[kind] ? this.#due(kind) : []))
-      const start = earliestStartTime(this.container, this.#config)
+      const start = earliestStartTime(this.container)
       const answer = this.#pending.reduce((first, { at }) => Math.min(first, at), Infinity)
       const now = Math.min(start, this.#stop, answer, left[0] ?? Infinity, ...times)
       if (now > until) return this

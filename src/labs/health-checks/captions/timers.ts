@@ -55,7 +55,7 @@ export const getRoutingTimers = ({
 /** A shorter wait is not what decides the length of an outage. */
 const LONG_WAIT: Millis = 10_000
 
-function describeWait({ now, params: values, world }: HealthRunState, replica: Replica): string | undefined {
+function describeWait({ now, params: values }: HealthRunState, replica: Replica): string | undefined {
   const { bootedAt, container, grace } = replica
   const tell = (wait: Millis, text: string): string | undefined =>
     wait >= LONG_WAIT ? `${text} ${formatDuration(Math.round(wait))}.` : undefined
@@ -63,7 +63,7 @@ function describeWait({ now, params: values, world }: HealthRunState, replica: R
     return tell(grace.until - grace.from, 'A killed pod restarts only after its grace period of')
   if (container.state === 'waiting')
     return tell(
-      getRestartDelay(container.backOff, world.rules.container.backOff, container.exited),
+      getRestartDelay(container.backOff, container.exited),
       'A pod that keeps exiting restarts only after a growing backoff, which has reached',
     )
   if (

@@ -29,7 +29,7 @@ export function containerGuards({ container, grace, host }: Replica, config: Con
   }
   switch (container.state) {
     case 'waiting':
-      return { starts: timerGuard(container.exited, earliestStartTime(container, config), now) }
+      return { starts: timerGuard(container.exited, earliestStartTime(container), now) }
     case 'starting':
       return { startsUp: inARow('startup', 'passed'), startupKills: inARow('startup', 'failed') }
     case 'unready':

@@ -79,7 +79,7 @@ function onExited(world: HealthWorld, ctx: HealthContext, host: number): void {
   forgetStalledRuns(replica)
   replica.stall.backlogEnds = []
   replica.inFlight = 0
-  const due = earliestStartTime(replica.container, world.rules.container)
+  const due = earliestStartTime(replica.container)
   ctx.at(due > ctx.now ? due : ctx.now, { type: 'start', host })
 }
 

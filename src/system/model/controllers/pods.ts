@@ -133,7 +133,7 @@ export function exitProcess(control: Control, pod: Pod): void {
 }
 
 function scheduleRestart(control: Control, { container, id, slot }: Pod): void {
-  const due = Math.max(control.now, earliestStartTime(container, control.config.container))
+  const due = Math.max(control.now, earliestStartTime(container))
   control.schedule(due, { kind: 'restart', slot, pod: id })
 }
 
