@@ -94,7 +94,11 @@ function imported({
     settings.addNotice(
       'terminationGracePeriodSeconds is an upper limit, but in the lab every shutdown takes the full period.',
     )
-  }
+  } else if (liveness ?? startup)
+    settings.addNotice(
+      'Without terminationGracePeriodSeconds, Kubernetes gives a killed process 30 s to exit. The lab assumes that it ' +
+        'exits sooner. If yours ignores SIGTERM, set Shutdown time to 30 s.',
+    )
   if (replicas === 0) settings.addNotice('The workload has 0 replicas, so a replica count is assumed.')
   else if (replicas !== undefined) settings.put('replicas', replicas)
   return (

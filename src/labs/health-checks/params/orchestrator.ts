@@ -143,8 +143,8 @@ export const orchestratorParams = {
     {
       grace: durationParam(
         2000,
-        'Termination grace period',
-        'How long a killed process takes to exit (terminationGracePeriodSeconds). It can serve requests until then.',
+        'Shutdown time',
+        'How long a killed process runs on. Kubernetes allows up to terminationGracePeriodSeconds, by default 30 s.',
         {
           min: 0,
           max: 60 * MINUTE,
@@ -161,7 +161,7 @@ export const orchestratorParams = {
       backOffLongest: durationParam(
         300_000,
         'Max restart backoff',
-        'Upper limit on the restart delay. The backoff resets after a pod runs for twice this long.',
+        'Upper limit on the restart delay. The backoff resets after a pod runs for 10 min.',
         { min: 1000, max: 10 * MINUTE, step: 1000, within: notBelow('backOffFirst') },
       ),
     },
