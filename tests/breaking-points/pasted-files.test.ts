@@ -142,3 +142,10 @@ test.each([
   expect(results.filter(({ isProblem, limit }) => isProblem || limit)).toEqual([])
   expect(results.flatMap(({ blockedBy }) => blockedBy ?? [])).toContain(setting)
 })
+
+test.each([
+  ['api-gateway', 'nginx-poison.conf', 'An error on a reused upstream connection costs no try'],
+  ['health-checks', 'shop.yaml', 'Kubernetes gives a killed process 30 s to exit'],
+])('an import of %s from %s says where the real program differs', async (lab, name, notice) => {
+  expect((await importConfig({ lab }, read(name))).warnings.join(' ')).toContain(notice)
+})

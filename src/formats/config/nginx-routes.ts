@@ -27,6 +27,11 @@ export interface NginxRoute extends Named {
   readonly notices?: readonly string[]
 }
 
+/** `ngx_http_upstream_next` gives a try back after an error, but not a timeout, on a cached connection. */
+export const FREE_RETRY =
+  'An error on a reused upstream connection costs no try, and NGINX reuses them by default since 1.29.7. A request ' +
+  'can then reach more servers than in this lab, or one server twice.'
+
 const MODULES = ['proxy', 'grpc', 'fastcgi', 'uwsgi', 'scgi']
 const MAX_SERVER_NAMES = 10
 

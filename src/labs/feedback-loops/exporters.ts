@@ -125,7 +125,8 @@ const nginxLimitations = (values: FeedbackParams): readonly string[] =>
   applicable(
     ...missingLoops(values),
     attempts(values) > 0 &&
-      'NGINX retries only on another server, without a delay or budget. With one server it never retries.',
+      'NGINX retries on another server, without a delay or budget. With one server, it retries only an error on a ' +
+        'reused connection.',
   )
 
 const hpaLimitations = (values: FeedbackParams): readonly string[] =>

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
+import { FREE_RETRY } from '../../../src/formats/config/nginx-routes.ts'
 import { parseDuration } from '../../../src/formats/syntax/duration.ts'
 import { callPolicyExporters as exporters } from '../../../src/labs/cascading-timeouts/exporters/index.ts'
 import { createCallPolicyImporter } from '../../../src/labs/cascading-timeouts/importers.ts'
@@ -214,6 +215,7 @@ spec:
       CANCELLATION,
       NO_5XX,
       'proxy_read_timeout applies between two reads. This lab applies it to the whole response.',
+      FREE_RETRY,
       MAX_FAILS,
       'Ignored in the servers of upstream shop: backup.',
       'Ignored in location /: proxy_connect_timeout, listen.',
@@ -229,6 +231,7 @@ location /api { grpc_pass grpc://api; grpc_read_timeout 2; grpc_next_upstream_ti
       NO_5XX,
       'grpc_read_timeout applies between two reads. This lab applies it to the whole response.',
       'grpc_next_upstream_timeout leaves time for 3 of 4 attempts.',
+      FREE_RETRY,
       MAX_FAILS,
     ],
   ],
@@ -239,7 +242,8 @@ location /api { grpc_pass grpc://api; grpc_read_timeout 2; grpc_next_upstream_ti
     [
       CANCELLATION,
       'proxy_read_timeout applies between two reads. This lab applies it to the whole response.',
-      'No upstream block was found for 127.0.0.1. NGINX attempts each of its servers at most once.',
+      'No upstream block was found for 127.0.0.1. Each of its servers is taken to get one attempt.',
+      FREE_RETRY,
       'Ignored in location /: proxy_set_header.',
     ],
   ],

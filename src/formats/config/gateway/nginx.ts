@@ -7,6 +7,7 @@ import { FieldReader } from '../../syntax/source.ts'
 import { type Config, noticeIf } from '../config.ts'
 import { findZones, readScopeLimits, UNUSED_ZONE, type Zones } from '../limits/nginx.ts'
 import {
+  FREE_RETRY,
   findNginxRoutes,
   isInStream,
   locateServers,
@@ -165,6 +166,7 @@ function location(scope: NginxScope, route: NginxRoute, servers: number | undefi
         maxAttempts === 0 && servers !== 1,
         'Attempts are unlimited, so one poison request can reach every server.',
       ),
+      ...noticeIf(has('error') && !has('off') && maxAttempts !== 0, FREE_RETRY),
       ...noticeIf(maxAttempts === 0 && !servers, 'Set “Max attempts” to your number of servers.'),
       ...noticeIf(!route.upstream, `No upstream block was found for ${route.host}, so the backends are assumed.`),
       ...describeIgnored(directive, [...conditions.filter((word) => !simulated(word)), ...invalidConditions]),

@@ -4,7 +4,7 @@ import { type NginxBlock, NginxScope } from '../../syntax/nginx.ts'
 import type { Notice } from '../../syntax/notice.ts'
 import { allOf } from '../../syntax/origins.ts'
 import { type Config, noticeIf } from '../config.ts'
-import { findNginxRoutes, locateServers, type NginxRoute, readNextUpstream } from '../nginx-routes.ts'
+import { FREE_RETRY, findNginxRoutes, locateServers, type NginxRoute, readNextUpstream } from '../nginx-routes.ts'
 import type { CallPolicy } from './policy.ts'
 
 const MAX_FAILS = 'This lab does not simulate max_fails, which makes NGINX skip a server after failures.'
@@ -75,7 +75,7 @@ function readRoute(route: NginxRoute, upstream: ReturnType<typeof readUpstream> 
       `${module}_read_timeout applies between two reads. This lab applies it to the whole response.`,
       ...noticeIf(
         !upstream && !annotations,
-        `No upstream block was found for ${host}. NGINX attempts each of its servers at most once.`,
+        `No upstream block was found for ${host}. Each of its servers is taken to get one attempt.`,
       ),
       ...noticeIf(
         annotations && attempts > 1,
@@ -94,6 +94,7 @@ function readRoute(route: NginxRoute, upstream: ReturnType<typeof readUpstream> 
         retryDeadline && attempts === maxAttempts,
         `Ignored ${module}_next_upstream_timeout, which leaves time for every attempt.`,
       ),
+      ...noticeIf(conditions.includes('error'), FREE_RETRY),
       ...describeIgnored(`${module}_next_upstream`, [...unmodelled, ...invalidConditions]),
       ...(upstream?.notices ?? []),
       ...scope.finish(),
@@ -102,7 +103,7 @@ function readRoute(route: NginxRoute, upstream: ReturnType<typeof readUpstream> 
 }
 
 /**
- * Reads each NGINX block that proxies requests. NGINX attempts each upstream server at most once, within the limits of
+ * Reads each NGINX block that proxies requests. On new connections, NGINX attempts each server at most once, within
  * `proxy_next_upstream_tries` and `proxy_next_upstream_timeout` (`ngx_http_upstream_next`).
  */
 export function readNginxPolicies(config: Config): readonly CallPolicy[] {
