@@ -109,16 +109,25 @@ test('a surge on a ScaledObject says that it does not start from zero', async ()
   expect(describeResult(loaded, 'surge')).toContain('If KEDA has scaled to zero')
 })
 
-test.each(['circuit-breaker', 'api-gateway'])(
-  'scattered errors in %s name the cold start only at a high load',
-  async (id) => {
-    const file = 'outlier_detection: { consecutive_5xx: 5, max_ejection_percent: 100 }'
-    const describeAt = async (arrivalRate: number) =>
-      describeResult(await loadImported(id, file, { arrivalRate }), 'scatteredErrors')
-    expect(await describeAt(200)).toContain('cold start')
-    expect(await describeAt(5)).not.toContain('cold start')
-  },
-)
+test('scattered errors at a gateway name the cold start only at a high load', async () => {
+  const file = 'outlier_detection: { consecutive_5xx: 5, max_ejection_percent: 100 }'
+  const describeAt = async (arrivalRate: number) =>
+    describeResult(await loadImported('api-gateway', file, { arrivalRate }), 'scatteredErrors')
+  expect(await describeAt(200)).toContain('cold start')
+  expect(await describeAt(5)).not.toContain('cold start')
+})
+
+test('at a high load, scattered errors open a breaker near its threshold, because its window is full', async () => {
+  const breaker = '{ failureRateThreshold: 50, slidingWindowSize: 100, minimumNumberOfCalls: 10 }'
+  const file = `resilience4j.circuitbreaker.instances.shop: ${breaker}`
+  const { breaks, holds } = searchValues(
+    await loadImported('circuit-breaker', file, { arrivalRate: 300 }),
+    'scatteredErrors',
+  )
+  expect(holds?.value).toBeGreaterThanOrEqual(0.2)
+  expect(breaks?.value).toBeGreaterThanOrEqual(0.4)
+  expect(breaks?.value).toBeLessThanOrEqual(0.5)
+})
 
 test('Envoy’s max_connections defaults to 1,024', async () => {
   const { scenario } = await loadImported(

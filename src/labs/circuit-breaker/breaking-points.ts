@@ -4,7 +4,6 @@ import {
   arrivalsForErrors,
   atPhase,
   type BreakingPoint,
-  describeColdStart,
   describeErrorOrder,
   faultLasting,
   type LabBreakingPoints,
@@ -241,6 +240,36 @@ function fillWindow(values: BreakerParams): { readonly arrivalRate: number; read
 
 /** The time between two arrivals in a test that starts with a full window. */
 const arrivalGapOf = (values: BreakerParams): Millis => (1000 * values.simultaneous) / fillWindow(values).arrivalRate
+
+/** The time in which the load fills the breaker's window with results, and successes have begun to return. */
+function fillTimeOf(values: BreakerParams): Millis {
+  const { usesWindow, window, windowCalls } = breakerConfigOf(values)
+  const calls = usesWindow && window === 'calls' ? windowCalls : 0
+  // Only successful calls fill it, so it takes twice as many if half of them fail.
+  const counting = values.arrivalRate > 0 ? (2000 * calls) / values.arrivalRate : 0
+  return Math.ceil(windowTimeOf(values) + counting + 2 * values.serviceTime)
+}
+
+/**
+ * Plans a test of random errors in a running service. The errors are connection errors, which the breaker counts only
+ * once its window is full: they return at once, so they would otherwise be all that an empty window holds.
+ */
+function planScatteredErrors(values: BreakerParams, errorRate: number): TestRun<BreakerParams> {
+  const firstCall = failFirstCall(values)
+  const start = firstCall ? 0 : fillTimeOf(values)
+  const period = periodOf(values, Math.max(periodWith(3000, values.arrivalRate), roundUp(start)))
+  const backend = errorRate < 1 ? ' on a working backend' : ''
+  const counted = { countsConnectionErrors: true }
+  return {
+    set: { countsConnectionErrors: start === 0, arrivals: arrivalsForErrors(values) },
+    acts: [{ at: start, set: counted }],
+    until: start + period,
+    failure: [opening],
+    control: { ...needlessOpening, set: counted },
+    failureText: `the breaker opens${backend} within ${formatDuration(period)}`,
+    ...firstCall,
+  }
+}
 
 /** How long the outage lasts in a test of low traffic. */
 const longOutageOf = (values: BreakerParams): Millis => periodOf(values, 5 * MINUTE)
@@ -517,7 +546,6 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
       maxHeld: (values) => (values.serviceTime < saturationTimeOf(values) ? Infinity : 0),
       caveats: (values, held) => [
         held !== undefined && describeErrorOrder(values),
-        warmUpOf(values) === 0 && describeColdStart(values.arrivalRate, values.serviceTime, fewestCallsToOpen(values)),
         !isOutlierDetection(values) && 'Retries inside the breaker lower the rate.',
         values.profile === 'resilience4j' && 'The rejections of a bulkhead or a rate limiter count as errors too.',
         isOutlierDetection(values) && 'Envoy can also eject a host by its success rate or failure percentage.',
@@ -525,20 +553,7 @@ export const breakingPoints: LabBreakingPoints<BreakerParams> = {
         describeHosts(values),
       ],
       range: () => [0.0001, 1],
-      testRun(values, errorRate) {
-        const period = periodOf(values, periodWith(3000, values.arrivalRate))
-        const backend = errorRate < 1 ? ' on a working backend' : ''
-        return {
-          // The injected errors are connection errors, so make the breaker count them, whichever kinds the user has it
-          // count.
-          set: { countsConnectionErrors: true, arrivals: arrivalsForErrors(values) },
-          until: period,
-          failure: [opening],
-          control: needlessOpening,
-          failureText: `the breaker opens${backend} within ${formatDuration(period)}`,
-          ...failFirstCall(values),
-        }
-      },
+      testRun: planScatteredErrors,
     },
     {
       key: 'slowCalls',
