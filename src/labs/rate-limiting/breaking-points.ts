@@ -151,13 +151,17 @@ function longestDelayOf(values: LimiterParams): Millis {
 /** For each limit key, the caveat that says which clients share the limit. */
 const SHARING = {
   everyone: 'All clients share this limit.',
-  address: 'All users behind one proxy or NAT address count as one client.',
+  address: 'All users behind one proxy or NAT address count as one client. NGINX needs real_ip_header behind a proxy.',
   user: 'All calls that share a limiter or its key count as one client.',
 } as const
 
+const SHARING_WITH_REAL_IP =
+  'real_ip_header decides who counts as one client, if the proxy is in set_real_ip_from. All users behind another ' +
+  'proxy or one NAT address count as one.'
+
 /** Returns the caveats that say whose calls count toward the limits. */
 const describeSharing = (values: LimiterParams): readonly (string | false)[] => [
-  SHARING[values.countBy],
+  values.countBy === 'address' && values.realIp ? SHARING_WITH_REAL_IP : SHARING[values.countBy],
   values.focus === 'gates' &&
     values.countBy !== 'everyone' &&
     listTierLimits(values).some(({ by }) => by !== values.countBy) &&

@@ -7,7 +7,7 @@ export const importWorld: ImportWorld<typeof params> = {
     return ['capacity', 'refill', 'longestWait', 'waitingCalls', ...(focus === 'gates' ? ['limit'] : [])]
   },
   // Every call costs one token, unless a file says otherwise.
-  off: { cost: 1, concurrencyLimit: 0, mappedKey: false, dryRun: false },
+  off: { cost: 1, concurrencyLimit: 0, mappedKey: false, realIp: false, dryRun: false },
   surroundings: {
     pattern: 'bursts',
     patternCalls: 0,

@@ -22,6 +22,8 @@ export interface RateLimit extends ConfigEntry {
   readonly isConditional?: boolean
   /** The key comes from NGINX's `map` or `geo`, so the limit can exempt some requests. */
   readonly isKeyMapped?: boolean
+  /** The key is an address that NGINX's realip module takes from a proxy's header. */
+  readonly hasRealIp?: boolean
   /** Rejections are only logged. */
   readonly isDryRun?: boolean
   /** The most requests that may be in progress at once, if another setting limits that. */

@@ -7,7 +7,7 @@ import {
   optionOrigin,
   parseDirectiveOptions,
 } from '../../syntax/nginx.ts'
-import { allOf, shareOrigin } from '../../syntax/origins.ts'
+import { allOf, onlyStated, shareOrigin } from '../../syntax/origins.ts'
 import { FieldReader } from '../../syntax/source.ts'
 import { type Config, noticeIf, type ReadFailure } from '../config.ts'
 import { findNginxRoutes, type NginxRoute, namesOfBlock } from '../nginx-routes.ts'
@@ -29,6 +29,9 @@ function keyOf(zone: string): RateLimit['by'] {
   if (/remote_addr|forwarded_for|real_ip|connecting_ip/.test(zone)) return 'address'
   return /^"?\$(server_name|host)\b|^[^$]*$/.test(zone) ? 'everyone' : 'user'
 }
+
+/** The directives that replace `$remote_addr`, and so decide who counts as one client. */
+const REAL_IP = ['real_ip_header', 'set_real_ip_from', 'real_ip_recursive']
 
 /**
  * Reads one `limit_req`. Excess requests pass immediately up to `delay`, are delayed up to `burst`, and are rejected
@@ -61,6 +64,8 @@ function limitReq(line: string, index: number, scope: NginxScope, zones: Zones):
     }
   const by = keyOf(zone)
   const [key] = zone.split(' ')
+  const hasRealIp =
+    /\$\{?(?:binary_)?remote_addr\b/.test(zone) && REAL_IP.flatMap((directive) => scope.lines(directive)).length > 0
   // Read the flag only if it is set, so that a missing include does not make it unread: it changes no limit.
   const isDryRun = scope.lines('limit_req_dry_run').length > 0 && scope.flag('limit_req_dry_run')
   const owner = findDirectiveOwner(scope.block, 'limit_req')?.name
@@ -76,10 +81,12 @@ function limitReq(line: string, index: number, scope: NginxScope, zones: Zones):
       ...(burst > delay && { maxWaiting: burst - delay }),
       by,
       ...(isKeyMapped && { isKeyMapped }),
+      ...(hasRealIp && { hasRealIp }),
       ...(isDryRun && { isDryRun }),
       origins: {
         ...origins,
         ...shareOrigin(optionOrigin(scope.block, 'limit_req', index, 'delay', 'burst', 'nodelay'), 'burst', 'maxWait'),
+        hasRealIp: onlyStated(scope.origin(...REAL_IP)),
         isDryRun: scope.origin('limit_req_dry_run'),
       },
       notices: [

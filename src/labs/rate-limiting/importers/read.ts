@@ -80,6 +80,7 @@ function mapEntry(entry: RateLimit | RateLimitSet): Result {
     ...rows,
     concurrencyLimit: limits[0]?.concurrency,
     mappedKey: limits.some(({ isKeyMapped }) => isKeyMapped) || undefined,
+    realIp: limits.some(({ hasRealIp }) => hasRealIp) || undefined,
     dryRun: limits[0]?.isDryRun,
   }
   const omitted = noticeIf(
@@ -90,6 +91,7 @@ function mapEntry(entry: RateLimit | RateLimitSet): Result {
   const origins = {
     ...(result.origins ?? deriveOrigins(limits[0]?.origins, SOURCES)),
     ...deriveOrigins(limits[0]?.origins, { concurrencyLimit: 'concurrency', mappedKey: 'by', dryRun: 'isDryRun' }),
+    ...deriveOrigins(limits.find(({ hasRealIp }) => hasRealIp)?.origins, { realIp: 'hasRealIp' }),
   }
   return { ...result, settings, origins, notices: [...result.notices, ...missing, ...omitted, replicas] }
 }

@@ -93,6 +93,12 @@ export const limitParams = group('mechanism', {
     'NGINX takes a limit’s key from map or geo, which can exempt requests. This affects only the breaking points.',
     { advanced: true },
   ),
+  realIp: toggle(
+    false,
+    'Restored client address',
+    'NGINX takes a client’s address from a proxy’s header (real_ip_header). This affects only the breaking points.',
+    { advanced: true },
+  ),
   dryRun: toggle(
     false,
     'Dry run',
