@@ -3,9 +3,11 @@ import type { Notice } from './notice.ts'
 
 /** Normalises a snake_case, kebab-case or PascalCase key. */
 export const camelCase = (key: string): string =>
-  key
-    .replace(/[_-](\w)/g, (_, letter: string) => letter.toUpperCase())
-    .replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())
+  /^[A-Z]|[_-]/.test(key)
+    ? key
+        .replace(/[_-](\w)/g, (_, letter: string) => letter.toUpperCase())
+        .replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())
+    : key
 
 /** `read` covers a scalar or a list of scalars, but not an object's fields. `handled` covers everything below a key. */
 type Usage = 'read' | 'handled'

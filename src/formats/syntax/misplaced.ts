@@ -7,6 +7,7 @@ import { findChild, isItem, lineStart, type OutlineNode } from './outline/node.t
 import { cleanPastedText } from './pasted.ts'
 import { countCharacters, describeLine, inReadingOrder, type Project, type ProjectFile } from './project.ts'
 import { SPRING_ROOT_KEY } from './properties.ts'
+import { TextCache } from './text-cache.ts'
 import { traceFile, withText } from './traced-files.ts'
 import { type TextPart, TracedText } from './traced-text.ts'
 
@@ -209,6 +210,12 @@ function findInDocument(root: OutlineNode): readonly Misplaced[] {
   return [...programs.flatMap((program) => findBelow(root, [], program)), ...findMisplacedAnnotation(root, kind)]
 }
 
+const findInText = async (text: string): Promise<readonly Misplaced[]> =>
+  (await outlineText(text)).roots.flatMap(findInDocument)
+
+/** Every lab checks the same texts. */
+const checkedTexts = new TextCache<Promise<readonly Misplaced[]>>(2 * MAX_LENGTH)
+
 /**
  * Returns a key's offset in the text. The leading parts of a dotted key have none, so they use that of the last part.
  */
@@ -240,7 +247,7 @@ export async function withoutMisplacedKeys(
   const reduced = new Map<ProjectFile, ProjectFile>()
   for (const given of inReadingOrder(files)) {
     const file = withText(given, cleanPastedText(traceFile(given)).replace(/\r\n?/g, '\n'))
-    const found = (await outlineText(file.text)).roots.flatMap(findInDocument)
+    const found = await checkedTexts.get(file.text, findInText)
     const dropped = found.filter(({ isDropped }) => isDropped).map(({ node }) => node)
     for (const { node, text } of found) notices.push(`${describeLine({ file, start: offsetOf(node) }, files)}: ${text}`)
     if (dropped.length > 0) reduced.set(given, withText(file, removeKeys(traceFile(file), dropped)))

@@ -3,8 +3,9 @@ import { type Fields, isFields } from './fields.ts'
 import { findNonResources } from './kustomization.ts'
 import { inReadingOrder, mapTexts, type Project } from './project.ts'
 import { fieldOf, scalarText } from './source.ts'
+import { TextCache } from './text-cache.ts'
 import { rewriteFiles } from './traced-files.ts'
-import { readYaml } from './yaml.ts'
+import { MAX_INPUT_LENGTH, readYaml } from './yaml.ts'
 
 // A Kustomize patch looks like the object that it changes. Read as one, it would replace the base's values with
 // defaults.
@@ -52,6 +53,21 @@ export async function withoutNonResources(
   }
 }
 
+/** Finds the patches among YAML documents, and the texts that they were read from. */
+async function findPatchParts(parts: readonly string[]) {
+  const partOf = new Map<Fields, string>()
+  for (const part of parts) {
+    const read = await readYaml(part)
+    const [object] = 'failed' in read ? [] : read.documents
+    if (isFields(object)) partOf.set(object, part)
+  }
+  const patches = findPatches([...partOf.keys()])
+  return { patches, blanked: new Set(patches.map((patch) => partOf.get(patch))) }
+}
+
+/** Every lab searches the same documents. */
+const searchedTexts = new TextCache<ReturnType<typeof findPatchParts>>(MAX_INPUT_LENGTH)
+
 /** Blanks the patches that come without their kustomization. Comments and line numbers stay. */
 export async function withoutPatches(
   files: Project,
@@ -62,14 +78,7 @@ export async function withoutPatches(
   const withTarget = candidates.filter((part) => TARGET_KEYS.some((key) => part.includes(`${key}:`)))
   // This spares most texts a second parse.
   if (withTarget.length === 0 || withTarget.length === candidates.length) return { files, patches: [], notices: [] }
-  const partOf = new Map<Fields, string>()
-  for (const part of candidates) {
-    const read = await readYaml(part)
-    const [object] = 'failed' in read ? [] : read.documents
-    if (isFields(object)) partOf.set(object, part)
-  }
-  const patches = findPatches([...partOf.keys()])
-  const blanked = new Set(patches.map((patch) => partOf.get(patch)))
+  const { blanked, patches } = await searchedTexts.get(JSON.stringify(candidates), () => findPatchParts(candidates))
   const blank = (part: string): string => (blanked.has(part) ? part.replace(/^(?!---|#).+/gm, '') : part)
   return {
     files: rewriteFiles(files, (text) => text.realignLines(split(text.text).map(blank).join(''))),

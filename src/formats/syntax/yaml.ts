@@ -6,6 +6,7 @@ import { lineAt } from './line-number.ts'
 import { cleanPastedText } from './pasted.ts'
 import { withPlaces } from './places.ts'
 import { countCharacters, inReadingOrder, nameFileIn, type ProjectFile, toFiles } from './project.ts'
+import { TextCache } from './text-cache.ts'
 import { rewriteFiles, traceFile } from './traced-files.ts'
 import type { TracedText } from './traced-text.ts'
 
@@ -108,6 +109,50 @@ function parsedJson(json: TracedText): unknown {
   }
 }
 
+/** The syntax trees of a text, with its first error. */
+interface Parsed {
+  readonly documents: readonly Yaml.Document.Parsed[]
+  readonly error: { readonly reason: string; readonly offset: number } | undefined
+}
+
+function parse(yaml: typeof Yaml, text: string, tags: readonly string[]): Parsed {
+  const { isNode, isScalar, parseAllDocuments, visit, YAMLMap } = yaml
+  // The parser's duplicate key check is quadratic, so it is done below with a set.
+  const found = parseAllDocuments(text, {
+    schema: 'core',
+    merge: true,
+    prettyErrors: false,
+    logLevel: 'error',
+    uniqueKeys: false,
+  })
+  const documents = Array.isArray(found) ? found : []
+  const twice: number[] = []
+  for (const document of documents) {
+    visit(document, {
+      Pair: (_, pair) => {
+        const { value } = pair
+        if (!isNode(value) || !tags.includes(value.tag ?? '')) return
+        const wrapper = Object.assign(new YAMLMap(), { anchor: 'anchor' in value ? value.anchor : undefined })
+        wrapper.set(value.tag, Object.assign(value, { tag: undefined, anchor: undefined }))
+        pair.value = wrapper
+      },
+      Map: (_, map) => {
+        const keys = new Set<unknown>()
+        for (const { key } of map.items) {
+          if (isScalar(key) && keys.has(key.value)) twice.push(key.range?.[0] ?? 0)
+          keys.add(isScalar(key) ? key.value : key)
+        }
+      },
+    })
+  }
+  const [first] = documents.flatMap(({ errors }) => errors)
+  if (first) return { documents, error: { reason: describeYamlError(first.code), offset: first.pos[0] } }
+  return { documents, error: twice[0] === undefined ? undefined : { reason: 'duplicate key', offset: twice[0] } }
+}
+
+/** Every lab's importers read the same documents, several times each. */
+const parsedTexts = new TextCache<Parsed>(MAX_INPUT_LENGTH)
+
 /** Returns a document's value as a list of at most one element, or an error. */
 function documentIn(
   yaml: typeof Yaml,
@@ -115,50 +160,21 @@ function documentIn(
   line: number,
   tags: readonly string[],
 ): unknown[] | ImportFailure {
-  const { isNode, isScalar, parseAllDocuments, visit, YAMLMap } = yaml
   const { text } = source
   if (HELM_TEMPLATE.test(text))
     return { failed: 'This is a Helm template. Paste the output of `helm template` instead.', code: 'helmTemplate' }
   if (nestsTooDeep(text)) return { failed: tooDeep.failed }
   try {
-    // The parser's duplicate key check is quadratic, so it is done below with a set.
-    const found = parseAllDocuments(text, {
-      schema: 'core',
-      merge: true,
-      prettyErrors: false,
-      logLevel: 'error',
-      uniqueKeys: false,
-    })
-    const parsed = Array.isArray(found) ? found : []
-    const twice: number[] = []
-    for (const document of parsed) {
-      visit(document, {
-        Pair: (_, pair) => {
-          const { value } = pair
-          if (!isNode(value) || !tags.includes(value.tag ?? '')) return
-          const wrapper = Object.assign(new YAMLMap(), { anchor: 'anchor' in value ? value.anchor : undefined })
-          wrapper.set(value.tag, Object.assign(value, { tag: undefined, anchor: undefined }))
-          pair.value = wrapper
-        },
-        Map: (_, map) => {
-          const keys = new Set<unknown>()
-          for (const { key } of map.items) {
-            if (isScalar(key) && keys.has(key.value)) twice.push(key.range?.[0] ?? 0)
-            keys.add(isScalar(key) ? key.value : key)
-          }
-        },
-      })
-    }
-    const error = parsed.flatMap(({ errors }) => errors)[0]
-    if (error || twice.length > 0) {
-      const reason = error ? describeYamlError(error.code) : 'duplicate key'
-      const failed = `Line ${line - 1 + lineAt(text, error?.pos[0] ?? twice[0] ?? 0)} is not valid YAML: ${reason}.`
+    const { documents, error } =
+      tags.length > 0 ? parse(yaml, text, tags) : parsedTexts.get(text, () => parse(yaml, text, tags))
+    if (error) {
+      const failed = `Line ${line - 1 + lineAt(text, error.offset)} is not valid YAML: ${error.reason}.`
       return { failed, code: 'invalidYaml' }
     }
     const maxAliasCount = Math.min(MAX_ALIAS_COUNT, Math.max(100, MAX_EXPANDED_LENGTH / text.length))
-    const values = parsed.map((document) => document.toJS({ maxAliasCount }) as unknown)
+    const values = documents.map((document) => document.toJS({ maxAliasCount }) as unknown)
     if (values.some((value) => deeper(value, MAX_DEPTH))) return { failed: tooDeep.failed }
-    for (const [index, { contents }] of parsed.entries()) recordPlaces(yaml, source, contents, values[index])
+    for (const [index, { contents }] of documents.entries()) recordPlaces(yaml, source, contents, values[index])
     return values.filter((value) => value !== null)
   } catch {
     return { failed: 'The text cannot be read: it has circular or excessive aliases, or is nested too deeply.' }
