@@ -44,8 +44,10 @@ for (const [lab, text] of Object.entries({ 'health-checks': PROBE, 'rate-limitin
     for (const point of breakingPoints) {
       for (const folded of await result(page, point.question).getByRole('button', { expanded: false }).all())
         await folded.click()
+      if (point.citation) await expect(result(page, point.question)).toContainText(point.citation.text)
       const sentences = await result(page, point.question).getByRole('paragraph').allInnerTexts()
-      expect(sentences.map((sentence) => sentence.trim()).join(' ')).toBe(point.text.replace(/ Answer with .*/, ''))
+      const expected = [point.text.replace(/ Answer with .*/, ''), point.citation?.text ?? []].flat()
+      expect(sentences.map((sentence) => sentence.trim()).join(' ')).toBe(expected.join(' '))
     }
     await expect(page.locator('.play-hint')).toContainText('Assumed: ')
   })
@@ -156,6 +158,7 @@ test('a paste lists the limits of every location before a run starts, and keeps 
   await pasteOnHomePage(page, readFileSync('tests/breaking-points/files/two-limits.conf', 'utf8'))
   const signIn = page.locator('.entry-limits li').filter({ hasText: '/signin: How large may a burst be?' })
   await expect(signIn).toContainText('a burst of up to 3 calls holds')
+  await expect(signIn).toContainText('burst (line 5)')
   expect(await findViolations(page)).toEqual([])
   await button(page, /^Start a run with the/).click()
   await expect(finished(page)).toContainText('a burst of up to 41 calls holds')

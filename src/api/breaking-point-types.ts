@@ -28,6 +28,24 @@ export interface LinkedValue {
   readonly link?: string
 }
 
+/** The keys and lines of a configuration on which a calculated result rests. */
+interface ConfigCitation {
+  /** In sentences: "Read from shop: periodSeconds (line 15). Left at the default: failureThreshold." */
+  readonly text: string
+  readonly fields: readonly {
+    /** The lab's setting that the key gives. */
+    readonly setting: string
+    /** As the file spells it. For a value without a key, such as an argument, the setting's label. */
+    readonly key: string
+    /** Whether the file states the value, leaves it to its program's default, or `set` overrides it. */
+    readonly source: 'file' | 'default' | 'user'
+    /** Counts from 1. A default has none. */
+    readonly line?: number
+    /** The file's name, if it has one. */
+    readonly file?: string
+  }[]
+}
+
 /** The result of one search: how much load, or how severe a fault, a simulated system tolerates before it fails. */
 export interface LabBreakingPoint {
   readonly key: string
@@ -40,6 +58,8 @@ export interface LabBreakingPoint {
   readonly question: string
   /** The result in sentences, such as "A start of up to 20 s holds. From 30 s, the pod restarts forever." */
   readonly text: string
+  /** Given after an import, for what the configuration's own values decide. */
+  readonly citation?: ConfigCitation
   /**
    * Whether a formula or the search gave values (`searched`), none apply to these settings (`inapplicable`), the search
    * could not finish (`unfinished`) or a setting is unknown (`blocked`). Without values, `text` gives the reason.

@@ -7,6 +7,7 @@ import type { Resumable } from '../experiment/resumable.ts'
 import type { Project } from '../formats/syntax/project.ts'
 import { loadBreakingPoints, loadImportRules } from '../labs/breaking-point-catalog.ts'
 import { labsWithBreakingPoints, loadLab } from '../labs/catalog.ts'
+import { citeResult } from '../scenario/breaking-points/citation.ts'
 import { type ListedResult, mergeResults } from '../scenario/breaking-points/list.ts'
 import {
   type BreakingPointResult,
@@ -49,13 +50,14 @@ function nameQuantity(quantity: Quantity): string {
 
 /** `linkOf` returns the link to a test run, and `answer` says how to give the settings that a result waits for. */
 function toPublicResult(
-  { assumed, lab, result }: ListedResult,
+  { assumed, lab, reads, result }: ListedResult,
   answer: (keys: readonly string[]) => string,
   linkOf?: (tested: FailingValue) => string | undefined,
 ): LabBreakingPoint {
   const { blockedBy, decidedBy, dependsOn, key, question, range, status, unit, whatIf } = result
   const exceededBy = findExcess(result, assumed)
   const text = describeBreakingPoint(lab, result, assumed)
+  const citation = citeResult(lab, result, reads)
   function withLink(tested: FailingValue | null): LinkedValue | null {
     const link = tested && linkOf?.(tested)
     return tested && { value: tested.value, ...(link && { link }) }
@@ -74,6 +76,7 @@ function toPublicResult(
     text: [text.verdict, text.exceeded, text.decidedBy, text.dependsOn, blockedBy && answer(blockedBy)]
       .filter(Boolean)
       .join(' '),
+    ...(citation && { citation }),
     status,
     ...(result.isProblem && { isProblem: true }),
     ...(blockedBy && { blockedBy }),
@@ -99,7 +102,11 @@ function toLinkedResult(request: RunRequest, result: BreakingPointResult, own: P
     }
     return link && withDisplayOptions(link, options)
   }
-  return toPublicResult({ lab, assumed, result }, (keys) => describeAnswer(request, keys), linkOf)
+  return toPublicResult(
+    { lab, assumed, result, reads: imported?.reads },
+    (keys) => describeAnswer(request, keys),
+    linkOf,
+  )
 }
 
 /** The results of a breaking-point search, and how many of its questions were left when the time limit ran out. */

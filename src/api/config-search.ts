@@ -2,8 +2,9 @@
 import type { AnyLab } from '../contract/lab.ts'
 import { toFiles } from '../formats/syntax/project.ts'
 import { loadImportRules } from '../labs/breaking-point-catalog.ts'
+import { nameEntry } from '../scenario/breaking-points/citation.ts'
 import { isConfigured, selectConfigured } from '../scenario/breaking-points/list.ts'
-import { explainUnreadText, findChosenEntry, importIntoLabs, nameEntry } from '../scenario/config/every-lab.ts'
+import { explainUnreadText, findChosenEntry, importIntoLabs } from '../scenario/config/every-lab.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { pick } from '../scenario/setting-changes.ts'
 import type { ConfigOptions, ConfigReport } from './breaking-point-types.ts'
@@ -39,7 +40,7 @@ export async function searchConfig(
   for (const message of rejections) onWarning?.(message)
   const readers = await Promise.all(imports.map(async (each) => ({ ...each, rules: await loadImportRules(each.lab) })))
   const searches: LabSearch[] = []
-  for (const { lab, notices, reads, ...imported } of selectConfigured(readers, (each) =>
+  for (const { lab, notices, ...imported } of selectConfigured(readers, (each) =>
     isConfigured(each.rules.breakingPoints, each),
   )) {
     const warn = (message: string): void => onWarning?.(`${lab.id}: ${message}`)
@@ -50,7 +51,7 @@ export async function searchConfig(
       onWarning: warn,
       set: pick(set, (key) => Object.hasOwn(lab.params, key)),
     })
-    searches.push({ request, entry: nameEntry(reads), ...(await searchRequest(request, execution)) })
+    searches.push({ request, entry: nameEntry(imported.reads), ...(await searchRequest(request, execution)) })
   }
   const { notices, report } = await mergeSearches(searches, labs, [toFiles(text)], name !== undefined)
   for (const notice of notices) onWarning?.(notice)

@@ -212,6 +212,7 @@ export async function combineImports(
   return {
     settings: Object.assign({}, ...imports.map(({ set }) => set)),
     sources: Object.assign({}, ...sources),
+    reads: imports,
     rules: imports.some(({ importer }) => importer.group === 'mechanism') ? await loadImportRules(lab) : undefined,
   }
 }

@@ -19,6 +19,7 @@ import { Execution } from './execution.ts'
 import { findFixes, toFixesJson } from './fixes.ts'
 import { rejectGuessedSettings, rememberGuesses } from './guessed-settings.ts'
 import type { ImportedSystem, ImportSystemOptions, SystemFile } from './import-types.ts'
+import { rememberReads, withReads } from './imported-reads.ts'
 import { loadInput } from './input.ts'
 import { linkTo } from './link.ts'
 import { fromLabAlone, type LoadedScenario } from './load.ts'
@@ -142,7 +143,8 @@ export async function findBreakingPoints(
   const { searchRequest } = await import('./breaking-points.ts')
   const given = await loadInput(input)
   const loaded = isPlainObject(input) && Object.keys(input).join() === 'lab' ? fromLabAlone(given.lab) : given
-  return (await searchRequest(await resolveOptions(loaded, checked, execution, true), execution)).report
+  const request = withReads(await resolveOptions(loaded, checked, execution, true), options.imported)
+  return (await searchRequest(request, execution)).report
 }
 
 /**
@@ -220,7 +222,7 @@ export async function importConfig(input: Input, text: string, options: ImportOp
   const tested = await prepare(input, { until: 0, imported }, undefined, true)
   const settings = listImportedSettings(request, tested, imported.settings)
   const sources = tested.imported?.sources ?? imported.sources
-  return rememberGuesses({
+  const result = rememberGuesses({
     settings,
     sources: Object.fromEntries(Object.keys(settings).map((key) => [key, sources[key] ?? 'assumed'])),
     ...(name !== undefined && { name }),
@@ -231,6 +233,7 @@ export async function importConfig(input: Input, text: string, options: ImportOp
       ...tested.notices.filter((notice) => !request.notices.includes(notice)),
     ],
   })
+  return rememberReads(result, imports)
 }
 
 /** Builds a system from traces, Kubernetes manifests, Compose files and Mermaid diagrams. */

@@ -19,6 +19,7 @@ import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { ImportRules } from '../contract/tools.ts'
 import { askAboutDesign, type DesignQuestion } from '../experiment/design-questions.ts'
 import type { Resumable } from '../experiment/resumable.ts'
+import type { Reading } from '../scenario/breaking-points/citation.ts'
 import {
   buildImportedWorld,
   type HostScenario,
@@ -63,6 +64,8 @@ export interface Imported extends ImportedFiles {
   readonly rules?: ImportRules | undefined
   /** The entries, answers or files among which the import had to choose by itself. */
   readonly candidates?: readonly string[] | undefined
+  /** What each importer read, with the positions in the files. */
+  readonly reads?: readonly Reading[] | undefined
 }
 
 export const NOTHING_IMPORTED: Imported = { settings: {}, sources: {} }
@@ -97,7 +100,7 @@ export interface RunRequest {
   /** The preset that the scenario was based on before the client's changes. */
   readonly preset: string | undefined
   /** The assumed values and the source of each setting. Set only if a mechanism's configuration was imported. */
-  readonly imported?: Pick<ImportedWorld, 'assumed' | 'sources'> | undefined
+  readonly imported?: (Pick<ImportedWorld, 'assumed' | 'sources'> & Pick<Imported, 'reads'>) | undefined
   /** The settings in use that an import could not read, and for which the client has not supplied a value. */
   readonly unread: readonly string[]
   /** The entries, answers or files among which an import had to choose by itself. */
@@ -185,7 +188,7 @@ export function* resolveRequest(
       otherRun: mergeOtherRuns(lab, shared.otherRun, checked.shared.otherRun),
     },
     preset,
-    imported: world && { assumed: world.assumed, sources: world.sources },
+    imported: world && { assumed: world.assumed, sources: world.sources, reads: imported.reads },
     unread: listUnread(lab, checked.shared.scenario.params, unread, settings, world),
     candidates: imported.candidates ?? [],
     hasChosenEnd: position !== undefined,

@@ -10,8 +10,8 @@ import type { CliArguments } from './sim-arguments.ts'
 import type { CliReport } from './sim-report.ts'
 
 /**
- * Formats one breaking point for the terminal: its title, and its indented answer. With `--links`, a line follows for
- * each test run, such as "Holds at 90/s: <link>".
+ * Formats one breaking point for the terminal: its title, its indented answer and its citation. With `--links`, a line
+ * follows for each test run, such as "Holds at 90/s: <link>".
  */
 function formatResult(title: string, point: LabBreakingPoint, result: BreakingPointResult, args: CliArguments): string {
   const { holds, breaks, breaksSometimes } = point.whatIf ?? point
@@ -22,7 +22,8 @@ function formatResult(title: string, point: LabBreakingPoint, result: BreakingPo
   const links = (args.links ? runs : []).flatMap(([label, run]) =>
     run?.link === undefined ? [] : `  ${label} at ${formatValue(result, run.value)}: ${run.link}`,
   )
-  return [`${point.isProblem ? 'Problem: ' : ''}${title}`, `  ${point.text}`, ...links].join('\n')
+  const cited = point.citation ? [`  ${point.citation.text}`] : []
+  return [`${point.isProblem ? 'Problem: ' : ''}${title}`, `  ${point.text}`, ...cited, ...links].join('\n')
 }
 
 const describeShortfall = (unsearched: number): readonly string[] =>

@@ -12,6 +12,7 @@ import { describeBreakingPoint } from '../../src/scenario/breaking-points/text.t
 import { findChosenEntry, importIntoLabs } from '../../src/scenario/config/every-lab.ts'
 import { SHARED_SETTINGS } from '../../src/scenario/config/shared-setting-table.ts'
 import { type FileSettings, findTies, followOwnSettings } from '../../src/scenario/config/shared-settings.ts'
+import { withoutFileName } from '../cli/without-file-name.ts'
 import { loadImported } from './imported.ts'
 import { searchOne } from './search.ts'
 
@@ -26,7 +27,8 @@ test.each([
   writeFileSync(file, text)
   const report = await checkConfig(text)
   expect(report.labs.map(({ lab }) => lab)).toEqual(labs)
-  expect(report).toEqual(JSON.parse((await runSimCommand(['--import', file, '--breaking-points', '--json'])).stdout))
+  const { stdout } = await runSimCommand(['--import', file, '--breaking-points', '--json'])
+  expect(report).toEqual(JSON.parse(stdout, withoutFileName(file)))
 })
 
 test.each([

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { findBreakingPoints, importConfig, run } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { withoutFileName } from './without-file-name.ts'
 
 const config = `limit_req_zone $binary_remote_addr zone=api:10m rate=90r/s;
 server { location / { limit_req zone=api burst=200 nodelay; } }`
@@ -14,18 +15,19 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const sim = (options: string) => runSimCommand(['--lab', 'rate-limiting', '--import', file, ...options.split(' ')])
 
-test('prints two lines for each result, and links only with --links', async () => {
+test('prints two lines for each result, a third for its citation, and links only with --links', async () => {
   const { status, stdout } = await sim('--breaking-points')
   expect(status).toBe(0)
   expect(stdout).toContain('a burst of up to 201 calls holds. From 202 calls, part of the burst is rejected.')
-  expect(stdout).toMatch(/^(?:.+\n {2}.+\n\n?){3}$/)
+  expect(stdout).toMatch(/^(?:.+\n {2}.+\n {2}Read from .+\n\n){2}.+\n {2}.+\n$/)
+  expect(stdout).toContain(`  Read from zone api in location / in ${file}: rate (line 1).`)
   const linked = await sim('--breaking-points --links')
   expect(linked.stdout).toMatch(/\n {2}Holds at 80\/s: http\S+\n {2}Breaks at 100\/s: http\S+\n/)
   expect(await sim('--links')).toMatchObject({ status: 2 })
 })
 
 test('the JSON is what the API returns, and its links replay both outcomes', async () => {
-  const report = JSON.parse((await sim('--breaking-points --json')).stdout)
+  const report = JSON.parse((await sim('--breaking-points --json')).stdout, withoutFileName(file))
   const imported = await importConfig({ lab: 'rate-limiting' }, config)
   expect(await findBreakingPoints({ lab: 'rate-limiting' }, { imported })).toEqual(report)
   const [burst] = report.breakingPoints

@@ -23,7 +23,9 @@ const SAMPLE_LENGTH = 100_000
 
 const BYTE_ORDER_MARK = '\uFEFF'
 
-export const toPastedFile = (text: string): ProjectFile => ({ name: 'configuration', text })
+export const PASTED_NAME = 'configuration'
+
+export const toPastedFile = (text: string): ProjectFile => ({ name: PASTED_NAME, text })
 
 /** Returns the files of an input, without their byte order marks. */
 export function toFiles(input: ImportInput): Project {

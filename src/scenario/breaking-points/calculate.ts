@@ -9,6 +9,7 @@ import { getParam, type ParamValues } from '../../contract/param.ts'
 import { pick } from '../setting-changes.ts'
 import { describeUnread } from '../unread-text.ts'
 import { MAX_RUN_DURATION } from '../valid-values.ts'
+import { findBasis, trace } from './basis.ts'
 import { isCount, isValidValue, toOtherRun, unitOf } from './quantity.ts'
 import type { BreakingPointResult, FoundValues, TestedValue } from './result.ts'
 import { planTestRun, withValues } from './test-run-plan.ts'
@@ -27,16 +28,6 @@ export interface Unknowns {
   readonly unread: readonly string[]
 }
 
-/** Calls `read` with the settings, and returns its result with the keys that it looked at. */
-function trace<T>(params: ParamValues, read: (params: ParamValues) => T): readonly [result: T, keys: Set<string>] {
-  const keys = new Set<string>()
-  function get(target: ParamValues, key: string | symbol): unknown {
-    keys.add(String(key))
-    return Reflect.get(target, key)
-  }
-  return [read(new Proxy(params, { get })), keys]
-}
-
 const isInUse = ({ lab, params }: Question, key: string): boolean =>
   Object.hasOwn(lab.params, key) && lab.params[key]?.shownWhen?.(params) !== false
 
@@ -50,6 +41,15 @@ function applyFormula({ params, point }: Question, formula: Formula) {
     return [found, 'safe' in found ? (point.caveats?.(known, found.safe) ?? []) : []] as const
   })
   return { finding, caveats: caveats.filter((caveat) => caveat !== false), keys }
+}
+
+/** Returns the numbers of a formula's sum, and the choices on which that or its conditions depend. */
+function findFormulaBasis({ lab, params, point }: Question, formula: Formula, finding: Limit | Finding): ParamValues {
+  const conditions = 'safe' in finding ? findBasis(lab, params, (known) => point.caveats?.(known, finding.safe)) : {}
+  return {
+    ...findBasis(lab, params, (known) => formula.calculate(known)),
+    ...pick(conditions, (key) => typeof params[key] !== 'number'),
+  }
 }
 
 const listNumbers = ({ params }: Question, keys: Iterable<string>): readonly string[] =>
@@ -170,7 +170,7 @@ export function toBlocked(question: Question, { assumed, unread }: Unknowns): Br
 
 /** Returns a breaking point's result, or undefined if only a search can find it. */
 export function calculateResult(question: Question, unknowns: Unknowns): BreakingPointResult | undefined {
-  const { params, point } = question
+  const { lab, params, point } = question
   const listUnread = (keys: readonly string[]): readonly string[] =>
     unknowns.unread.filter((key) => keys.includes(key) && isInUse(question, key))
   const [reason, conditions] = trace(params, (known) => point.whyNot?.(known))
@@ -185,13 +185,16 @@ export function calculateResult(question: Question, unknowns: Unknowns): Breakin
   if (formula) {
     const { caveats, finding, keys } = applyFormula(question, formula)
     const unread = listUnread([...conditions, ...keys, ...point.settings])
-    const isKnown = assumed.length + unread.length === 0
-    return isKnown ? toCalculated(question, finding, caveats) : toBlocked(question, { assumed, unread })
+    if (assumed.length + unread.length > 0) return toBlocked(question, { assumed, unread })
+    return { ...toCalculated(question, finding, caveats), basis: findFormulaBasis(question, formula, finding) }
   }
   if (assumed.length === 0) return undefined
   const unread = listUnread([...conditions, ...point.settings, ...(point.circumstances ?? [])])
   const [finding, keys] = trace(params, (known) => point.withoutLoad?.(known))
   const isGuess = (key: string): boolean => unknowns.assumed.includes(key) && isInUse(question, key)
   const isKnown = listUnread([...keys, ...unread]).length === 0 && !listNumbers(question, keys).some(isGuess)
-  return { ...toBlocked(question, { assumed, unread }), ...(finding && isKnown && describeFinding(question, finding)) }
+  const blocked = toBlocked(question, { assumed, unread })
+  if (!finding || !isKnown) return blocked
+  const basis = findBasis(lab, params, (known) => point.withoutLoad?.(known))
+  return { ...blocked, ...describeFinding(question, finding), basis }
 }

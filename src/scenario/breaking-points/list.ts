@@ -2,6 +2,7 @@
 import type { LabBreakingPoints } from '../../contract/breaking-point.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
+import type { Reading } from './citation.ts'
 import { type BreakingPointResult, findExcess, marginOf } from './result.ts'
 
 /** A breaking point's result, with the keys of the settings that were assumed because no file or user gave them. */
@@ -16,6 +17,8 @@ export interface ListedResult {
   readonly isSecondary?: boolean
   readonly result: BreakingPointResult
   readonly assumed: readonly string[]
+  /** What the importers read for the entry, from which the result is cited. */
+  readonly reads?: readonly Reading[] | undefined
 }
 
 /**
@@ -60,15 +63,14 @@ export function mergeResults<Listed extends ListedResult>(byLab: readonly (reado
   return byLab
     .map((results) => results.filter((listed) => !isRepeated(listed)))
     .flatMap((results) =>
-      results.map((listed, index) => ({
-        listed,
-        group: rank(listed),
-        entry: entries.get(subjectOf(listed))!,
-        place:
-          rank(listed) === CALCULATED
-            ? 0
-            : results.slice(0, index).filter((other) => rank(other) === rank(listed)).length,
-      })),
+      [...Map.groupBy(results, rank)].flatMap(([group, members]) =>
+        members.map((listed, index) => ({
+          listed,
+          group,
+          entry: entries.get(subjectOf(listed))!,
+          place: group === CALCULATED ? 0 : index,
+        })),
+      ),
     )
     .toSorted(
       (a, b) =>

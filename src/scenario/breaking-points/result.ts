@@ -74,6 +74,8 @@ export interface BreakingPointResult extends FoundValues {
   readonly reason?: string
   /** What the settings alone say, such as the sum that gives the limit. */
   readonly working?: string
+  /** The settings on which `working` rests, with their values. */
+  readonly basis?: ParamValues
   /** The lab whose result of the same key gives the same answer. */
   readonly answeredBy?: string | undefined
   /** Set if ordinary operation runs into the result. */

@@ -3,13 +3,14 @@ import { formatList } from '../../base/word-list.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
 import type { ImportRules } from '../../contract/tools.ts'
-import { countCharacters, hasMatch, mapTexts, type Project } from '../../formats/syntax/project.ts'
+import { countCharacters, type Project } from '../../formats/syntax/project.ts'
 import { calculateResult, toUnanswered } from '../breaking-points/calculate.ts'
 import { isConfigured, type ListedResult, mergeResults } from '../breaking-points/list.ts'
 import type { BreakingPointResult } from '../breaking-points/result.ts'
 import { withValues } from '../breaking-points/test-run-plan.ts'
 import { importText, listSources, loadPasteImporters, type TextImport } from './import.ts'
 import { buildImportedWorld } from './imported-world.ts'
+import { indexWorkloads } from './workload-index.ts'
 
 /** Bounds the characters that each importer reads again for further entries, because the user is waiting. */
 const MAX_REREAD_LENGTH = 2_000_000
@@ -20,6 +21,8 @@ export interface EntryResults {
   readonly listed: readonly ListedResult[]
   /** Says which entries have no results, if any. */
   readonly notices: readonly string[]
+  /** What the importers read for the first or chosen entry, by the lab's ID. */
+  readonly reads: Readonly<Record<string, readonly TextImport[]>>
 }
 
 export interface EntryOptions {
@@ -28,21 +31,6 @@ export interface EntryOptions {
   readonly chosen?: Readonly<Record<string, string | undefined>> | undefined
   /** The IDs of the labs whose first or chosen entry the caller searches. Only its file's problems are listed. */
   readonly searched?: readonly string[]
-}
-
-/** Drops the YAML documents that do not mention a workload, unless others can change it without naming it. */
-function narrowTo(files: Project, entry: string): Project {
-  const [name = ''] = /^[\w.-]+$/.exec(entry) ?? []
-  if (!name || !hasMatch(files, /^kind:/m) || hasMatch(files, /workloadRef|\btargetRef|Kustomization|^patches/m))
-    return files
-  const mention = new RegExp(`(?<![\\w.-])${name.replaceAll('.', '\\.')}(?![\\w.-])`)
-  const narrowed = mapTexts(files, (text) =>
-    text
-      .split(/^---.*\n/m)
-      .filter((part) => part.includes(name) && mention.test(part))
-      .join('---\n'),
-  )
-  return narrowed.filter(({ text }) => text !== '')
 }
 
 /** Removes a result's test runs, which only the entry that is being searched gets. */
@@ -73,27 +61,29 @@ function listResults(lab: AnyLab, rules: ImportRules, read: TextImport, isSearch
     )
   const entry = read.wanted ?? read.names?.[0]
   const isSecondary = read.workload?.isMain === false || entry !== read.names?.[0]
-  return [...problems, ...calculated.map(withoutRuns)].map((result) => ({ lab, entry, isSecondary, assumed, result }))
+  const subject = { lab, entry, isSecondary, assumed, reads: [read] }
+  return [...problems, ...calculated.map(withoutRuns)].map((result) => ({ ...subject, result }))
 }
 
 async function readLab(lab: AnyLab, files: Project, { chosen, loadRules, searched = [] }: EntryOptions) {
   const importers = (await loadPasteImporters(lab)).filter(({ group }) => group === 'mechanism')
   const firstReads = await importText(importers, files, chosen?.[lab.id])
-  if ('failed' in firstReads) return { byEntry: [], omitted: [] }
+  if ('failed' in firstReads) return { byEntry: [], omitted: [], firstReads: [] }
   const rules = await loadRules(lab)
   const byEntry = firstReads.map((read) => listResults(lab, rules, read, searched.includes(lab.id)))
   const omitted: string[] = []
   for (const { importer, names = [] } of chosen ? [] : firstReads) {
+    const narrowTo = names.length > MAX_WHOLE_READS ? indexWorkloads(files) : () => files
     let lengthLeft = MAX_REREAD_LENGTH
     for (const name of names.slice(1)) {
-      const own = names.length > MAX_WHOLE_READS ? narrowTo(files, name) : files
+      const own = narrowTo(name)
       lengthLeft -= countCharacters(own)
       const reads = lengthLeft >= 0 && own.length > 0 ? await importText([importer], own, name) : undefined
       if (!reads || 'failed' in reads) omitted.push(name)
       else byEntry.push(...reads.map((read) => listResults(lab, rules, { ...read, names }, false)))
     }
   }
-  return { byEntry, omitted }
+  return { byEntry, omitted, firstReads }
 }
 
 /** Calculates the limits and problems of every entry, in each lab that reads the files. */
@@ -108,6 +98,7 @@ export async function listEntryResults(
   const omitted = [...new Set(found.flatMap((each) => each.omitted))]
   return {
     listed: mergeResults(found.flatMap(({ byEntry }) => byEntry)),
+    reads: Object.fromEntries(readers.map(({ id }, index) => [id, found[index]!.firstReads])),
     notices:
       omitted.length > 0
         ? [`Some results are missing for ${formatList(omitted, 3)}. Import such an entry by its name.`]

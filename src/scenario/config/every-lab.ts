@@ -113,10 +113,6 @@ export async function importIntoLabs(
   return { imports, rejections }
 }
 
-/** Returns the name of the entry that a lab's importers read, if it has one. */
-export const nameEntry = (reads: readonly TextImport[]): string | undefined =>
-  reads.map(({ names, wanted }) => wanted ?? names?.[0]).findLast((name) => name !== undefined)
-
 /** Says why no lab reads a text, if the cause is known: its size, a syntax error or an unsupported format. */
 export async function explainUnreadText(labs: readonly AnyLab[], input: ImportInput): Promise<string | undefined> {
   const read = await importText((await Promise.all(labs.map(loadMechanismImporters))).flat(), input)

@@ -3,6 +3,7 @@ import { ChevronDown } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { labsWithBreakingPoints } from '../../../../labs/catalog.ts'
+import { citeResult } from '../../../../scenario/breaking-points/citation.ts'
 import { type BreakingPointResult, findFailingValue } from '../../../../scenario/breaking-points/result.ts'
 import { describeBreakingPoint } from '../../../../scenario/breaking-points/text.ts'
 import { offerUnknowns } from '../../../state/lesson/setting-focus.ts'
@@ -79,12 +80,13 @@ function Causes({ sentences, ...entry }: ResultProps & { readonly sentences: str
 }
 
 function Result(props: ResultProps) {
-  const { assumed, isCompact, isElsewhere, isOutdated, lab, result } = props
+  const { assumed, isCompact, isElsewhere, isOutdated, lab, reads, result } = props
   const unread = result.blockedBy?.filter((key) => !assumed.includes(key)) ?? []
   const text = describeBreakingPoint(lab, result, assumed)
   const failing = findFailingValue(result.whatIf ?? result)
   const isCalculated = result.working !== undefined
   const before = describeEarlier(props)
+  const citation = citeResult(lab, result, reads)
   const id = useId()
   const [choice, setChoice] = useState<boolean>()
   // The list can be collapsed only if it has no assumed value, because an assumption limits the result's validity.
@@ -140,6 +142,7 @@ function Result(props: ResultProps) {
         </p>
       )}
       {causes && <Causes {...props} sentences={causes} />}
+      {citation && <p className="breaking-point-citation">{citation.text}</p>}
     </li>
   )
 }
@@ -198,7 +201,7 @@ export default function BreakingPoints({ lab }: { readonly lab: AnyLab }) {
   const found = results.map(idOf)
   const outdated = status === 'searching' ? earlier.filter((entry) => !found.includes(idOf(entry))) : []
   const shown = searched === lab.id ? inOrderOf(earlier, [...results, ...outdated]) : []
-  const { listed: others, notices } = useOtherEntries(lab)
+  const { listed: others, notices, reads } = useOtherEntries(lab)
   const layout = useLayout()
   const count = Math.max(progress?.total ?? 0, shown.length)
   const isCompact = layout === 'phone' || count > MAX_UNFOLDED
@@ -216,6 +219,7 @@ export default function BreakingPoints({ lab }: { readonly lab: AnyLab }) {
           <Result
             key={idOf(entry)}
             {...entry}
+            reads={reads[entry.lab.id]}
             earlier={earlier.find((each) => idOf(each) === idOf(entry))?.result}
             isElsewhere={entry.lab.id !== lab.id}
             isOutdated={outdated.includes(entry)}

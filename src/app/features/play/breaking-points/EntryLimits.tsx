@@ -5,6 +5,7 @@ import type { Project } from '../../../../formats/syntax/project.ts'
 import { loadImportRules } from '../../../../labs/breaking-point-catalog.ts'
 import { labsWithBreakingPoints } from '../../../../labs/catalog.ts'
 import { listLabsForText } from '../../../../labs/format-catalog.ts'
+import { citeResult } from '../../../../scenario/breaking-points/citation.ts'
 import type { ListedResult } from '../../../../scenario/breaking-points/list.ts'
 import { describeBreakingPoint } from '../../../../scenario/breaking-points/text.ts'
 import type { EntryOptions, EntryResults } from '../../../../scenario/config/entry-results.ts'
@@ -20,8 +21,8 @@ async function calculate(files: Project, options: Options): Promise<EntryResults
   return listEntryResults(labs, files, { ...options, loadRules: loadImportRules })
 }
 
-const NONE: EntryResults = { listed: [], notices: [] }
-const FAILED: EntryResults = { listed: [], notices: ['The limits of these files could not be loaded.'] }
+const NONE: EntryResults = { listed: [], notices: [], reads: {} }
+const FAILED: EntryResults = { ...NONE, notices: ['The limits of these files could not be loaded.'] }
 
 /** Calculates the results of the files' entries. There are none until that is done. */
 export function useEntryResults(files: Project | undefined, options: Options = {}): EntryResults {
@@ -48,7 +49,7 @@ export function useEntryResults(files: Project | undefined, options: Options = {
 /** A project of hundreds of workloads has thousands of results. */
 const PAGE_SIZE = 30
 
-function EntryLimit({ assumed, entry, lab, result }: ListedResult) {
+function EntryLimit({ assumed, entry, lab, reads, result }: ListedResult) {
   const { dependsOn, title, verdict } = describeBreakingPoint(lab, result, assumed)
   return (
     <li data-problem={result.isProblem}>
@@ -59,13 +60,13 @@ function EntryLimit({ assumed, entry, lab, result }: ListedResult) {
       </b>{' '}
       <Quantities text={verdict} />{' '}
       <small>
-        <Quantities text={dependsOn} />
+        <Quantities text={dependsOn} /> {citeResult(lab, result, reads)?.text}
       </small>
     </li>
   )
 }
 
-export function EntryLimits({ listed, notices, title }: EntryResults & { readonly title: string }) {
+export function EntryLimits({ listed, notices, title }: Omit<EntryResults, 'reads'> & { readonly title: string }) {
   const [count, setCount] = useState(PAGE_SIZE)
   if (listed.length + notices.length === 0) return null
   return (
