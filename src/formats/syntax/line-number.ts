@@ -11,7 +11,8 @@ const lineBreaks = new WeakMap<object, readonly number[]>()
 export function findLine(file: { readonly text: string }, offset: number): number {
   const breaks = lineBreaks.get(file) ?? Array.from(file.text.matchAll(/\n/g), ({ index }) => index)
   lineBreaks.set(file, breaks)
-  let [low, high] = [0, breaks.length]
+  let low = 0
+  let high = breaks.length
   while (low < high) {
     const middle = (low + high) >> 1
     if (breaks[middle]! < offset) low = middle + 1
