@@ -8,6 +8,7 @@ import { canReadPixels, NO_CANVAS_ACCESS } from './canvas-access.ts'
 import { copyElement, withAncestors } from './copy-element.ts'
 import { readPageStyles } from './page-styles.ts'
 import { createSheet, NARROW_WIDTH, type Sheet } from './sheet.tsx'
+import { createStyleSelector } from './style-selection.ts'
 
 // The browser draws a copy of the view's markup, with the page's style sheets, as an SVG image.
 
@@ -92,8 +93,7 @@ export interface ViewCamera {
 
 export async function createViewCamera(sheet: Sheet): Promise<ViewCamera> {
   if (!canReadPixels()) throw new Error(NO_CANVAS_ACCESS)
-  const style = Object.assign(document.createElement('style'), { textContent: (await readPageStyles()) + IMAGE_STYLES })
-  const encodedStyle = encode(style)
+  const selectStyles = createStyleSelector((await readPageStyles()) + IMAGE_STYLES)
   const width = findView().clientWidth
   const heights = listParts(sheet).map((part) => Math.max(part.offsetHeight, part.scrollHeight))
   const isNarrow = width < NARROW_WIDTH
@@ -116,9 +116,11 @@ export async function createViewCamera(sheet: Sheet): Promise<ViewCamera> {
     const root = `data-theme="${theme}" style="font-size:${fontSize};--text-scale:${getTextScale()}"`
     const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" ${root}>`
     const frame = `<foreignObject width="${width}" height="${height}">`
-    const content = encodedStyle + encode(copyPage())
+    const markup = serialize(copyPage())
+    const style = serialize(Object.assign(document.createElement('style'), { textContent: selectStyles(markup) }))
+    const svg = `${start}${frame}${style}${markup}</foreignObject></svg>`
     const image = new Image()
-    image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(start + frame)}${content}</foreignObject></svg>`
+    image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`
     await image.decode()
     return paint(image, Math.round(width * scale), Math.round(height * scale), backgroundColor)
   }
@@ -126,8 +128,7 @@ export async function createViewCamera(sheet: Sheet): Promise<ViewCamera> {
 }
 
 /** A message or a label may hold characters that an image's XML cannot. */
-const encode = (node: Node): string =>
-  encodeURIComponent(dropControlCharacters(new XMLSerializer().serializeToString(node)))
+const serialize = (node: Node): string => dropControlCharacters(new XMLSerializer().serializeToString(node))
 
 function paint(image: HTMLImageElement, width: number, height: number, ground: string): CanvasRenderingContext2D {
   const canvas = Object.assign(document.createElement('canvas'), { width, height })
