@@ -9,6 +9,8 @@ const UNCHANGED = 255
 const EXACT_COLOURS = 64
 /** The disposal method that leaves a frame in place under the next. */
 const KEEP_FRAME = 1
+/** Browsers delay a repeated timer by 4 ms, which is about as long as a frame takes to encode. */
+const FRAMES_PER_TASK = 6
 
 export interface ClipFrames {
   readonly width: number
@@ -31,9 +33,9 @@ export async function encodeGif(clip: ClipFrames, signal: AbortSignal, maxBytes 
   }
 }
 
-/** Lets the page respond between two frames, and stops there if the user has cancelled. */
-async function yieldToPage(signal: AbortSignal): Promise<void> {
-  await new Promise((resolve) => setTimeout(resolve))
+/** Lets the page respond after every few frames, and stops there if the user has cancelled. */
+async function yieldToPage(frame: number, signal: AbortSignal): Promise<void> {
+  if (frame % FRAMES_PER_TASK === 0) await new Promise((resolve) => setTimeout(resolve))
   signal.throwIfAborted()
 }
 
@@ -48,7 +50,7 @@ function forEachChange(
   const pixels = new Int32Array(frame)
   const before = previous && new Int32Array(previous)
   for (let position = 0; position < pixels.length; position += 1) {
-    if (pixels[position] !== before?.[position]) visit(pixels[position]!, position)
+    if (!before || pixels[position] !== before[position]) visit(pixels[position]!, position)
   }
 }
 
@@ -56,7 +58,7 @@ async function choosePalette({ frames }: ClipFrames, signal: AbortSignal): Promi
   const counts = new Map<number, number>()
   for (const [index, frame] of frames.entries()) {
     forEachChange(frame, frames[index - 1], (pixel) => counts.set(pixel, (counts.get(pixel) ?? 0) + 1))
-    await yieldToPage(signal)
+    await yieldToPage(index, signal)
   }
   const colours = [...counts].sort(([, a], [, b]) => b - a).map(([pixel]) => pixel)
   const others = new Uint8Array(Int32Array.from(colours.slice(EXACT_COLOURS)).buffer)
@@ -90,7 +92,7 @@ async function encodeEvery(
       dispose: KEEP_FRAME,
     })
     previous = frame
-    await yieldToPage(signal)
+    await yieldToPage(order, signal)
   }
   gif.finish()
   return gif.bytes().buffer

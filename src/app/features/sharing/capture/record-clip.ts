@@ -78,16 +78,23 @@ async function recordFrames(
       await waitForLayout([view, sheet.element], signal)
       const camera = await createViewCamera(sheet)
       const enlargement = Math.min(CLIP_WIDTH / camera.width, Math.sqrt(MAX_PIXELS / (camera.width * camera.height)))
-      for (const [frame, time] of times.entries()) {
-        const isLast = frame === times.length - 1
-        await (ending && isLast ? showEnding(ending, sheet) : showAt(time))
-        await nextPaint()
-        if (isLast) captions = listCaptions(plan, view, ending)
-        sheet.show(captions, frame)
+      const takePicture = async (): Promise<void> => {
         const picture = await camera.take(Math.max(1, enlargement))
         frames.push(picture.getImageData(0, 0, picture.canvas.width, picture.canvas.height))
-        onProgress(frames.length / times.length)
       }
+      let drawing: Promise<void> | undefined
+      for (const [frame, time] of times.entries()) {
+        const isLast = frame === times.length - 1
+        const showing = ending && isLast ? showEnding(ending, sheet) : showAt(time)
+        // The previous picture is drawn while the page waits for the worker and for its next paint.
+        await Promise.all([drawing, showing.then(nextPaint)])
+        onProgress(frame / times.length)
+        if (isLast) captions = listCaptions(plan, view, ending)
+        sheet.show(captions, frame)
+        drawing = takePicture()
+      }
+      await drawing
+      onProgress(1)
     })
   } finally {
     sheet?.remove()
