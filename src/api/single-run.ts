@@ -69,11 +69,14 @@ export async function executeRun(
     recorder || recording ? undefined : new SummaryRecorder(lab, await loadBeats(lab.id), scenario, simulation)
   const invariants: readonly Invariant<Params, unknown>[] = lab.invariants
   const broken = new Map<string, InvariantViolation>()
-  const checked = new Set<string>()
+  /** Those that have not applied so far. With some settings, one never does. */
+  let unchecked = invariants
+  const applies = ({ holds }: Invariant<Params, unknown>): boolean =>
+    holds(simulation.world, simulation.params, simulation.now) !== undefined
   const check = (event: unknown): void => {
+    unchecked = unchecked.filter((invariant) => !applies(invariant))
     for (const invariant of invariants) {
       const holds = invariant.holds(simulation.world, simulation.params, simulation.now)
-      if (holds !== undefined) checked.add(invariant.key)
       if (holds !== false || broken.has(invariant.key)) continue
       const at: Position = simulation.position
       broken.set(invariant.key, {
@@ -96,7 +99,7 @@ export async function executeRun(
     handled() {
       const { now, params, world } = simulation
       moments?.handled()
-      if (checked.size < invariants.length || hasViolation(world, params, now)) check(current)
+      if (hasViolation(world, params, now) || unchecked.some(applies)) check(current)
     },
   }
   check(undefined)
@@ -126,7 +129,7 @@ export async function executeRun(
     simulation,
     ended,
     violations: [...broken.values()],
-    checked,
+    checked: new Set(invariants.filter((invariant) => !unchecked.includes(invariant)).map(({ key }) => key)),
     story,
     moments: moments?.finish(new Map([...broken].map(([key, { at }]) => [key, at]))),
   }
