@@ -176,7 +176,8 @@ function planEdge(
     passesDeadline: spec.propagateDeadline,
     sendsDeadline: spec.propagateDeadline || spec.sendsTimeout === true,
     reserve: 0,
-    attempts: retry?.attempts ?? 1,
+    // Parameters arrive as floating-point numbers. Storing one here would make V8 compile the request path again.
+    attempts: (retry?.attempts ?? 1) | 0,
     backoff: {
       backoff: backoffKinds[retry?.jitter ?? 'none'],
       backoffBase: retry?.backoff ?? 0,
