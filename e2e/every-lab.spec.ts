@@ -235,6 +235,7 @@ for (const lab of catalog) {
       await checkDiagrams(page, lab, LAPTOP)
       // `mermaid-text` is a Setpoint module, not the library.
       expect(requests.filter((url) => /mermaid(?!-text)|viz/i.test(url))).toEqual([])
+      expect(requests.filter((url) => url.includes('inter-cyrillic'))).toEqual([])
       await checkAccessibility(page, lab, theme)
       await checkPlayback(page, time)
       expect(errors).toEqual([])

@@ -22,7 +22,7 @@ type LayeredLayout = Extract<LaidOut, { kind: 'graph' }>['layout']
  * output, so none of its markup reaches the page.
  */
 export async function renderSvg(source: string, layout: LayoutName, place?: GraphLayout): Promise<RenderedSvg> {
-  const [{ parseDiagram }] = await Promise.all([import('./mermaid-instance.ts'), loadDiagramFont()])
+  const [{ parseDiagram }] = await Promise.all([import('./mermaid-instance.ts'), loadDiagramFont(source)])
   const { prepared, layOut } = await parseDiagram(source, layout)
   if (prepared.diagramType === 'sequence')
     return writeSequence(prepared.parse.model as SequenceModel, layOut().laidOut.layout as SequenceLayout)

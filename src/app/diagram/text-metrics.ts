@@ -3,8 +3,12 @@ import { DIAGRAM_FONT, FONT_SIZE } from './drawing-options.ts'
 
 let context: CanvasRenderingContext2D | null | undefined
 
-/** If the font fails to load, diagrams are drawn in the fallback font. */
-export const loadDiagramFont = (): Promise<unknown> => document.fonts.load(DIAGRAM_FONT).catch(() => [])
+/**
+ * Loads the font's Latin subset, and those that `text` needs. Every subset has the space, so spaces are left out. If
+ * the font fails to load, diagrams are drawn in the fallback font.
+ */
+export const loadDiagramFont = (text = ''): Promise<unknown> =>
+  document.fonts.load(DIAGRAM_FONT, `a${text.replaceAll(/\s/g, '')}`).catch(() => [])
 
 /** Width of a line of diagram text, in drawing units. Unlike `getBBox`, this does not force a page layout. */
 export function measureText(text: string, weight = 400): number {

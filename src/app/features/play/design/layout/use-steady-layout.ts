@@ -44,7 +44,7 @@ export function useSteadyLayout(
     const places = parts && placeNodes(parts, latest.current, planned)
     if (!places) return undefined
     latest.current = places
-    await loadDiagramFont()
+    await loadDiagramFont(text)
     const design = describeDrawn(lab, parts, notes)
     const { definition, source } = design
     if ((definition.kind === 'flow') !== (parts.kind === 'flowchart')) return undefined
