@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { testUncached as test } from './fixtures.ts'
 import { findBudget, openWithinBudget } from './loading-budget.ts'
+import { runFor, runUntil } from './lockstep.ts'
 import { button, collectErrors, waitForLab } from './page.ts'
 import { LAPTOP, PHONE } from './windows.ts'
 
@@ -37,6 +38,44 @@ test('Play draws its diagram from the first download, which precedes the columns
   expect(await started, 'columns that were requested while the lab was still loading').toEqual([])
   await expect(page.locator('.overview-diagram .d-current')).toBeVisible()
 })
+
+/** The page's own half of a chunk, without its stylesheet and the half that it shares with the worker. */
+const pageScript = (name: string): RegExp => new RegExp(`/${name}-[\\w-]{7}\\.js$`)
+
+test('the worker’s files download with the shell, and the code that draws the run follows it', async ({ page }) => {
+  const release = await holdFiles(page, pageScript('shell'))
+  const requested: string[] = []
+  page.on('request', (request) => requested.push(request.url()))
+  await page.goto('./#/circuit-breaker/play?at=1000', { waitUntil: 'commit' })
+  const ofWorker = findBudget('#/circuit-breaker/play').files.filter((file) => /-shared-|\/entry-/.test(file))
+  await expect.poll(() => ofWorker.filter((file) => !requested.some((url) => url.endsWith(file)))).toEqual([])
+  expect(requested.filter((url) => pageScript('(stage|diagram)').test(url))).toEqual([])
+  release()
+  await waitForLab(page)
+})
+
+for (const file of ['', 'circuit-breaker.html']) {
+  test(`./${file}: a playing link opens before its picture has arrived, and plays only once it is shown`, async ({
+    page,
+  }) => {
+    await page.addInitScript(() => {
+      const { postMessage } = Worker.prototype
+      Worker.prototype.postMessage = function (this: Worker, message) {
+        if (message.request) document.documentElement.setAttribute(`data-sent-${message.request.kind}`, '')
+        postMessage.call(this, message)
+      }
+    })
+    const release = await holdFiles(page, pageScript('stage'))
+    await page.goto(`./${file}#/circuit-breaker/play?acts=3000:kill&at=8000&playing=true`, { waitUntil: 'commit' })
+    await page.locator('html[data-sent-open][data-plays]').waitFor({ state: 'attached' })
+    await runFor(page, 300)
+    const stepped = page.locator('html[data-sent-go]')
+    await expect(stepped).toHaveCount(0)
+    release()
+    await expect(page.locator('.overview-diagram .d-current')).toBeVisible()
+    await runUntil(page, stepped)
+  })
+}
 
 test('Play’s fonts wait for the column of its charts', async ({ page }) => {
   await page.addInitScript(() => {

@@ -10,27 +10,42 @@ const dark = theme === 'dark' || (theme !== 'light' && matchMedia('(prefers-colo
 document.documentElement.dataset.theme = dark ? 'dark' : 'light'
 
 const { files = [], pages = {}, columns = [] } = JSON.parse(document.getElementById('first-files')?.textContent ?? '{}')
-const requested = new Set()
+const requested = new Map()
 
 /** Requests a file once. Resolves when it has arrived, and never if it fails. */
 function preload(href) {
-  if (requested.has(href)) return undefined
-  requested.add(href)
+  if (requested.has(href)) return requested.get(href)
   const kind = href.endsWith('.js')
     ? { rel: 'modulepreload' }
     : { rel: 'preload', as: href.endsWith('.css') ? 'style' : 'fetch' }
-  return new Promise((onload) => {
+  const arrival = new Promise((onload) => {
     document.head.append(Object.assign(document.createElement('link'), kind, { href, crossOrigin: '', onload }))
   })
+  requested.set(href, arrival)
+  return arrival
 }
 
+const preloadAll = (hrefs) => Promise.all(hrefs.map(preload))
+
 /** Resolves when the files of these links have arrived. A second link to a file shares its request. */
-const waitForLinks = (selector) =>
-  Promise.all([...document.querySelectorAll(selector)].map(({ href }) => preload(href)))
+const waitForLinks = (selector) => preloadAll([...document.querySelectorAll(selector)].map(({ href }) => href))
 
 // Requests share the bandwidth equally, so each group waits for the one that is needed before it.
 const stylesheet = waitForLinks('link[as="style"]')
 const shell = waitForLinks('link[rel="modulepreload"]')
+
+/**
+ * Requests a page's files, which are listed smallest first, in the order in which they run. The shell and the worker
+ * then start the run while the code that draws it downloads. Resolves when all have arrived.
+ */
+async function preloadInOrder(hrefs) {
+  await stylesheet
+  const ofWorker = hrefs.filter((href) => /-shared-|\/entry-/.test(href))
+  // The largest goes last, and keeps the connection busy for the round trip that follows the shell.
+  void preloadAll(ofWorker.slice(0, -1)).then(() => preloadAll(ofWorker))
+  await shell
+  await preloadAll(hrefs)
+}
 
 /** Requests everything that the address needs for its first picture, once the poster can be drawn. The build writes the list. */
 function requestFirstFiles(extension = '') {
@@ -43,16 +58,10 @@ function requestFirstFiles(extension = '') {
   const page = isPlay ? `${lab}/play` : lab
   if (!Object.hasOwn(pages, page)) return undefined
   const needed = pages[page].map((index) => files[index])
-  const preloadAll = (indexes) =>
-    Promise.all(
-      indexes
-        .map((index) => files[index])
-        .filter((file) => file.endsWith(extension))
-        .map(preload),
-    )
-  const arrival = stylesheet.then(() => preloadAll(pages[page]))
+  const isWanted = (href) => href.endsWith(extension)
+  const arrival = preloadInOrder(needed.filter(isWanted))
   // The connection would be idle while the first picture is drawn.
-  if (isPlay) void Promise.all([arrival, shell]).then(() => preloadAll(columns))
+  if (isPlay) void arrival.then(() => preloadAll(columns.map((index) => files[index]).filter(isWanted)))
   // A slide can need a background job before it has a picture, and jobs wait with the other downloads.
   return { lab, needed, hasPicture: (isPlay || isLesson) && !/[?&]slide=/.test(rest) }
 }

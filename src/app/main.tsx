@@ -5,7 +5,7 @@ import { labIdInLink } from '../scenario/sharing/codec.ts'
 import { createWorkerClient } from '../worker/client.ts'
 import { App } from './shell/App.tsx'
 import { handleDroppedFiles } from './shell/file-drop.ts'
-import { watchFirstPicture } from './shell/startup.ts'
+import { holdPlaybackWhileCovered, watchFirstPicture } from './shell/startup.ts'
 import { preloadSideColumns } from './shell/workbench/lazy-columns.tsx'
 import { startRouter } from './state/routing/navigation.ts'
 import { connectSimulation } from './state/run/simulation-connection.ts'
@@ -36,6 +36,7 @@ function start(): void {
   connectSimulation(connect, (call) => requestAnimationFrame(call), paceSteps(), scheduleTimeoutCheck)
   // Browser tests stop the page's clock while this is set.
   useSession.subscribe(({ playing }) => document.documentElement.toggleAttribute('data-plays', playing))
+  holdPlaybackWhileCovered()
   watchFirstPicture()
   preloadModule(() => afterFirstPicture(() => import('./diagram/Diagram.tsx')))
   preloadModule(() => afterFirstPicture(() => import('./diagram/drawing-urls.ts')))

@@ -40,7 +40,7 @@ interface FirstFiles {
 
 /**
  * Lists in `index.html` the files that Play, each lesson, the builder and the home page need for their first picture.
- * `early.js` requests them all at once; otherwise the page and the worker would discover them one import after another.
+ * `early.js` requests them; otherwise the page and the worker would discover them one import after another.
  */
 export function firstFiles(): Plugin {
   return {
@@ -112,7 +112,7 @@ function listFirstFiles(bundle: Rolldown.OutputBundle, html: string): FirstFiles
     const file = bundle[name]
     return (file?.type === 'chunk' ? file.code : (file?.source ?? '')).length
   }
-  // Six connections share the bandwidth. The small files go first, so that the shell arrives early and runs meanwhile.
+  // `early.js` relies on the small files being first.
   const needs = [...roots].map(([page, names]) => ({
     page,
     names: listNeeded(names).sort((a, b) => lengthOf(a) - lengthOf(b)),

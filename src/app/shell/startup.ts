@@ -1,3 +1,4 @@
+import { holdPlaybackWhile } from '../state/run/simulation-connection.ts'
 import { useSession } from '../state/session/session.ts'
 import { isPicturePending, releaseColumns, releaseDownloads } from '../ui/first-picture.ts'
 
@@ -21,4 +22,20 @@ export function watchFirstPicture(): void {
     else requestAnimationFrame(check)
   }
   check()
+}
+
+const isCovered = (): boolean => document.querySelector('.poster:not([hidden]), .loading-page') !== null
+
+/**
+ * Holds playback until the page has replaced its poster or its loading screen. The run can open before the code that
+ * draws it has arrived, and steps that nobody sees would skip its beginning and delay its first picture.
+ */
+export function holdPlaybackWhileCovered(): void {
+  if (!isCovered()) return
+  const release = holdPlaybackWhile(isCovered)
+  new MutationObserver((_, observer) => {
+    if (isCovered()) return
+    observer.disconnect()
+    release()
+  }).observe(document.body, { childList: true, subtree: true })
 }
