@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { formatMetrics } from '../src/contract/display/text.ts'
+import { formatMetrics } from '../src/contract/display/metric-text.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
 import type { LearnerInput, LessonStep } from '../src/contract/lesson-step.ts'
 import { runToPausePoint } from '../src/course/check/pause-point.ts'

@@ -1,20 +1,15 @@
 import { sum } from '../base/math.ts'
 import { formatDuration, formatQuantity, formatTimestamp, type Millis } from '../base/units.ts'
-import { describeGoal, serializeCondition } from '../contract/condition.ts'
+import { serializeCondition } from '../contract/condition.ts'
+import { describeGoal } from '../contract/goal-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
 import { isOfPresent } from '../contract/probe-scope.ts'
 import { isSystem } from '../contract/system/lab.ts'
 import type { LabTools } from '../contract/tools.ts'
-import {
-  GoalTracker,
-  isWithinGoal,
-  readProbe,
-  readVerdictValue,
-  startRun,
-  watchGoals,
-} from '../experiment/condition.ts'
+import { GoalTracker, isWithinGoal, readProbe, startRun } from '../experiment/condition.ts'
 import { watchEarlierMiss } from '../experiment/earlier-misses.ts'
+import { readVerdictValue, watchGoals } from '../experiment/measure-goals.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { SettlingMonitor } from '../experiment/settling.ts'
 import type { Scenario } from '../scenario/scenario.ts'

@@ -2,7 +2,8 @@ import { UNFINISHED } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
 import { isOfPresent } from '../contract/probe-scope.ts'
-import { isWithinGoal, readVerdictValue } from '../experiment/condition.ts'
+import { isWithinGoal } from '../experiment/condition.ts'
+import { readVerdictValue } from '../experiment/measure-goals.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 
 // A long enough run misses almost any goal, by chance or by its length alone. These rules keep the misses that show a

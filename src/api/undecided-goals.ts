@@ -1,11 +1,13 @@
 // A goal can be missed only because the run ends too early. These searches find the length that decides it.
 
 import { formatDuration, type Millis } from '../base/units.ts'
-import { describeGoal, type Measurement } from '../contract/condition.ts'
+import type { Measurement } from '../contract/condition.ts'
+import { describeGoal } from '../contract/goal-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
 import { isTotal } from '../contract/probe-scope.ts'
-import { countOverdue, isProbeUnfinished, readProbe, startRun, watchGoals } from '../experiment/condition.ts'
+import { countOverdue, isProbeUnfinished, readProbe, startRun } from '../experiment/condition.ts'
+import { watchGoals } from '../experiment/measure-goals.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep/sweep.ts'

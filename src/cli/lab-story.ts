@@ -3,7 +3,7 @@ import type { FinishedRun } from '../api/single-run.ts'
 import { formatEventTime, type Millis } from '../base/units.ts'
 import { UNFINISHED } from '../contract/chart.ts'
 import { listFirstMetrics } from '../contract/display/first-screen.ts'
-import { formatMetrics } from '../contract/display/text.ts'
+import { formatMetrics } from '../contract/display/metric-text.ts'
 import { countOverdue, readAllProbes } from '../experiment/condition.ts'
 import type { SummaryLine } from '../explain/types.ts'
 

@@ -2,8 +2,8 @@ import type { Millis } from '../base/units.ts'
 import type { AnyLab, Warning } from '../contract/lab.ts'
 import { applyDependentBounds, defaults, type Params } from '../contract/param.ts'
 import { type Scenario, withSettings } from '../scenario/scenario.ts'
-import { avoidsCondition, runToCondition } from './condition.ts'
 import type { RunPair } from './difference.ts'
+import { avoidsCondition, runToCondition } from './run-to-condition.ts'
 
 /** A run that hits a warning's failure at `time`, paired with a run that avoids it by applying the fix. */
 export interface WarningDemonstration extends RunPair {

@@ -1,6 +1,6 @@
 import { formatEventTime, type Millis } from '../base/units.ts'
 import { isCalm } from '../contract/caption.ts'
-import { formatGuard } from '../contract/display/text.ts'
+import { formatGuard } from '../contract/display/guard-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'

@@ -1,7 +1,7 @@
-import type { CompiledLab } from '../contract/derive.ts'
 import { eraseTypes } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { Derivation } from '../contract/system/lab.ts'
+import type { CompiledLab } from '../contract/system/lab-family.ts'
 import type { ComparisonSpec } from '../contract/without.ts'
 import { createDiagnostics } from './analysis/captions/diagnostics.ts'
 import { withGuessNote } from './analysis/captions/guess-note.ts'

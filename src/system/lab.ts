@@ -1,5 +1,6 @@
-import { defineDerivedLab, specOf } from '../contract/derive.ts'
+import { specOf } from '../contract/derive.ts'
 import type { ParamValues } from '../contract/param.ts'
+import { defineDerivedLab } from '../contract/system/lab-family.ts'
 import { compileText } from './compile.ts'
 import { example } from './examples/example.ts'
 import { incidentChallenges } from './examples/incidents/index.ts'

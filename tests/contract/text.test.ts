@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { formatMetrics } from '../../src/contract/display/metric-text.ts'
 import {
   fillTemplate,
-  formatMetrics,
   formatParams,
   formatParamValue,
   formatPartValues,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { exceedsSeedNoise } from '../../src/contract/chance.ts'
-import { formatMetrics } from '../../src/contract/display/text.ts'
+import { formatMetrics } from '../../src/contract/display/metric-text.ts'
 import { challengeScenario } from '../../src/course/answers/challenge-answer.ts'
 import { isProbeUnfinished, readAllProbes, readProbe, startRun } from '../../src/experiment/condition.ts'
 import { circuitBreaker as coreCircuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'

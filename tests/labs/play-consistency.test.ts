@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { formatDuration } from '../../src/base/units.ts'
 import { MAX_CAPTION_LENGTH } from '../../src/contract/caption.ts'
-import { formatGuard } from '../../src/contract/display/text.ts'
+import { formatGuard } from '../../src/contract/display/guard-text.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
 import { readCaption } from '../../src/explain/caption.ts'

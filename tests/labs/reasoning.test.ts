@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { getPartLabels } from '../../src/app/features/play/inspect/part-labels.ts'
-import { formatMetrics } from '../../src/contract/display/text.ts'
+import { formatMetrics } from '../../src/contract/display/metric-text.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
 import { formatStepTitle } from '../../src/contract/step.ts'

@@ -1,6 +1,7 @@
 // Prints a lab's lesson with measured numbers, and what is wrong with it: npm run lesson -- <lab> [step] [--values]
 import { parseArgs } from 'node:util'
-import { fillTemplate, formatMetrics, formatProbes } from '../../src/contract/display/text.ts'
+import { formatMetrics } from '../../src/contract/display/metric-text.ts'
+import { fillTemplate, formatProbes } from '../../src/contract/display/text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { LessonStep, Turn } from '../../src/contract/lesson-step.ts'
 import {

@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest'
-import {
-  formatGuard,
-  formatParamValue,
-  formatScope,
-  markerLabel,
-  qualifiedLabel,
-} from '../../src/contract/display/text.ts'
+import { formatGuard } from '../../src/contract/display/guard-text.ts'
+import { formatParamValue, formatScope, markerLabel, qualifiedLabel } from '../../src/contract/display/text.ts'
 import { weaknessTopics } from '../../src/system/drills/drill.ts'
 import { statusMachine } from '../../src/system/model/machines/status.ts'
 import { compile, start } from './run.ts'

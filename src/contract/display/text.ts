@@ -11,7 +11,7 @@ import {
   type Unit,
 } from '../../base/units.ts'
 import type { PartText } from '../../machine/part.ts'
-import { type Metric, UNFINISHED } from '../chart.ts'
+import { UNFINISHED } from '../chart.ts'
 import type { AnyLab } from '../lab.ts'
 import type { Param, Params, ParamValue, ParamValues, Scoped, Setting } from '../param.ts'
 import type { PlannedAct } from '../preset.ts'
@@ -95,7 +95,7 @@ export const formatProbes = (
 /**
  * Returns the declarations that some templates name. A system has thousands, which are too many to format for a frame.
  */
-function mentionedIn<T>(templates: string, declared: Readonly<Record<string, T>>): Readonly<Record<string, T>> {
+export function mentionedIn<T>(templates: string, declared: Readonly<Record<string, T>>): Readonly<Record<string, T>> {
   const names = [...templates.matchAll(PLACEHOLDER)].map(([, name = '']) => name)
   return Object.fromEntries(
     names.filter((name) => Object.hasOwn(declared, name)).map((name) => [name, declared[name]!]),
@@ -204,41 +204,6 @@ export function describeChange(lab: AnyLab, act: PlannedAct, values: ParamValues
   return `${action} at ${formatEventTime(act.at)}`
 }
 
-const NOUN_FORMS = /\[(\w+)\|(\w+)\]/
-
-/** Returns the headline metrics that are visible with these settings, with formatted values and notes. */
-export function formatMetrics(
-  lab: AnyLab,
-  params: ParamValues,
-  readings: Readonly<Record<string, number>>,
-  overdue = 0,
-): readonly (Metric<Params> & { readonly value: string })[] {
-  const templates = lab.metrics.map(({ note, phrase = '', probe }) => `{${probe}} ${note} ${phrase}`).join()
-  const texts = {
-    ...formatParams(mentionedIn(templates, lab.params), params),
-    ...formatProbes(mentionedIn(templates, lab.probes), readings),
-  }
-  return (lab.metrics as readonly Metric<Params>[])
-    .filter(({ shownWhen }) => shownWhen?.(params) ?? true)
-    .map((metric) => {
-      const isUnfinished = readings[metric.probe] === UNFINISHED
-      const value = isUnfinished && metric.optional ? '–' : (texts[metric.probe] ?? '–')
-      if (isUnfinished && !metric.optional) return { ...metric, value, note: '', phrase: undefined }
-      // A text follows the value, so they are filled together to make a leading noun agree with it.
-      const fill = (text: string): string =>
-        fillTemplate(`{value} ${text}`, { ...texts, value }).slice(value.length + 1)
-      const phrase =
-        value === '–'
-          ? undefined
-          : metric.phrase && fill(metric.phrase).replace(NOUN_FORMS, value === '1' ? '$1' : '$2')
-      if (overdue > 0 && lab.overdue?.worstCases[metric.probe]) {
-        const note = `excluding ${formatNumber(overdue)} overdue`
-        return { ...metric, value, note, phrase: phrase && `${phrase.replace(/ \(.*/, '')}, ${note}` }
-      }
-      return { ...metric, value, note: value === '–' ? (metric.none ?? '') : fill(metric.note), phrase }
-    })
-}
-
 /** Returns template values for a preset's summary: parameters, probes, and baseline probes prefixed with `against.`. */
 export function summaryValues(
   lab: AnyLab,
@@ -292,33 +257,4 @@ export function formatReason(lab: AnyLab, index: number, values: readonly number
     fillComparison(lab, part, part.reason ?? message ?? part.rule ?? part.description, values, params),
   )
   return text.endsWith('.') ? text : `${text}.`
-}
-
-/**
- * Formats a part's guard with the values of one occurrence, and a formula also with the names of its operands. A guard
- * in words, such as "{failed} of {total} requests failed" or "token {token} > {highest}", already says what its values
- * are.
- */
-export function formatGuard(
-  lab: AnyLab,
-  part: PartText,
-  values: ArrayLike<number>,
-  params: ParamValues,
-): { readonly names?: string; readonly numbers: string } | undefined {
-  if (!part.rule) return undefined
-  const numbers = fillComparison(lab, part, part.rule, values, params)
-  const isFormula = /[<>=≤≥≠]/.test(part.rule) && !/^[a-z]+ /.test(part.rule)
-  if (!isFormula && /[a-z]{4}/i.test(part.rule.replace(PLACEHOLDER, ''))) return { numbers }
-  const labels = Object.entries(lab.params as Params).map(([name, { label }]) => [name, label.toLowerCase()])
-  const operands = (part.numbers ?? [])
-    .map(parseValueDeclaration)
-    .map(({ name }) => [name, name.replace(/([A-Z])/g, ' $1').toLowerCase()])
-  return {
-    // A template such as "{failures} failures" would otherwise repeat the word.
-    names: fillTemplate(part.rule, Object.fromEntries([...labels, ...operands])).replace(
-      /\b(\w+(?: \w+)*) \1\b/g,
-      '$1',
-    ),
-    numbers,
-  }
 }

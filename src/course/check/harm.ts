@@ -3,13 +3,9 @@ import type { Measurement } from '../../contract/condition.ts'
 import { labOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Goal } from '../../contract/preset.ts'
-import {
-  isProbeUnfinished,
-  isWithinGoal,
-  readVerdictValue,
-  runToCondition,
-  startRun,
-} from '../../experiment/condition.ts'
+import { isProbeUnfinished, isWithinGoal, startRun } from '../../experiment/condition.ts'
+import { readVerdictValue } from '../../experiment/measure-goals.ts'
+import { runToCondition } from '../../experiment/run-to-condition.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 
 /** A ratio that falls by less between two samples shows no harm that the picture could display. */

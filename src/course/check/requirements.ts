@@ -1,6 +1,6 @@
 import { formatCount, formatDuration } from '../../base/units.ts'
 import type { Check } from '../../contract/check.ts'
-import { formatResultRange } from '../../contract/condition.ts'
+import { formatResultRange } from '../../contract/goal-text.ts'
 import { describeGuesses } from '../../scenario/warnings.ts'
 import { endTimeOf, type Requirement } from '../model/check.ts'
 import type { TaskVerdict } from '../model/task-run.ts'

@@ -1,7 +1,7 @@
 import { formatDuration, type Millis } from '../../base/units.ts'
 import type { Challenge } from '../../contract/challenge.ts'
-import { describeGoalBriefly } from '../../contract/condition.ts'
 import { labOf } from '../../contract/derive.ts'
+import { describeGoalBriefly } from '../../contract/goal-text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { StepControl } from '../../contract/lesson-step.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'

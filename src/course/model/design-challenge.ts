@@ -1,6 +1,6 @@
 import type { FurtherCheck } from '../../contract/check.ts'
-import { describeGoalBriefly } from '../../contract/condition.ts'
 import { DESIGN, type DesignSlot, type DesignTask, withVersionMarker } from '../../contract/design/design-slot.ts'
+import { describeGoalBriefly } from '../../contract/goal-text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { getCheckDefaults } from './challenge-params.ts'
 import { type Requirement, toFurtherRequirement, withFurtherKey } from './check.ts'

@@ -6,7 +6,8 @@ import type { Condition } from '../../contract/preset.ts'
 import type { Work } from '../../scenario/boundary.ts'
 import type { PlannedTestRun } from '../../scenario/breaking-points/test-run-plan.ts'
 import type { AnySimulation } from '../../sim/simulation.ts'
-import { conditionChecker, startRun } from '../condition.ts'
+import { startRun } from '../condition.ts'
+import { conditionChecker } from '../run-to-condition.ts'
 
 /** A simulation yields to its caller after this many events and metric samples, or sooner if its time slice ends. */
 const STEPS_PER_SLICE = 20_000

@@ -1,5 +1,5 @@
 import { formatQuantity } from '../../base/units.ts'
-import { describeGoal } from '../../contract/condition.ts'
+import { describeGoal } from '../../contract/goal-text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { groupByCell, type Sweep, type SweepRunResult } from './sweep.ts'
 

@@ -1,4 +1,5 @@
 import { labOf } from '../../../src/contract/derive.ts'
+import { formatGuard } from '../../../src/contract/display/guard-text.ts'
 import {
   findOverviewTab,
   findTabDiagram,
@@ -6,7 +7,6 @@ import {
   listViewTabs,
   type ViewTab,
 } from '../../../src/contract/display/layout.ts'
-import { formatGuard } from '../../../src/contract/display/text.ts'
 import { listVisibleParts, type VisibleDiagram } from '../../../src/contract/display/visible-parts.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
-import { readProbe, runToCondition } from '../../../src/experiment/condition.ts'
+import { readProbe } from '../../../src/experiment/condition.ts'
+import { runToCondition } from '../../../src/experiment/run-to-condition.ts'
 import { builderChallenges, challenges } from '../../tasks/challenge/subjects.ts'
 
 /** Checks the reference with some changes on one seed, and reads probes in the run that the verdict shows. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { sum } from '../../../src/base/math.ts'
 import { UNFINISHED } from '../../../src/contract/chart.ts'
-import { formatMetrics } from '../../../src/contract/display/text.ts'
+import { formatMetrics } from '../../../src/contract/display/metric-text.ts'
 import { defaults } from '../../../src/contract/param.ts'
 import { deploymentController } from '../../../src/labs/deployment-controller/lab.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'

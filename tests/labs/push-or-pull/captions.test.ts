@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runToCondition } from '../../../src/experiment/condition.ts'
+import { runToCondition } from '../../../src/experiment/run-to-condition.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
 import { pushOrPull as lab } from '../../../src/labs/push-or-pull/lab.ts'
 import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'

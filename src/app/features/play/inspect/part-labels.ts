@@ -1,5 +1,6 @@
 import { formatNumber, formatTimestamp } from '../../../../base/units.ts'
-import { describeGoal, parseCondition } from '../../../../contract/condition.ts'
+import { parseCondition } from '../../../../contract/condition.ts'
+import { describeGoal } from '../../../../contract/goal-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import type { Flow } from '../../../../machine/flow.ts'

@@ -1,4 +1,5 @@
-import { formatMetrics, formatProbes } from '../../../../contract/display/text.ts'
+import { formatMetrics } from '../../../../contract/display/metric-text.ts'
+import { formatProbes } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { Frame } from '../../../../worker/protocol.ts'

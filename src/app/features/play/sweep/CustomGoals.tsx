@@ -1,6 +1,7 @@
 import { X } from 'lucide-react'
 import { formatCount } from '../../../../base/units.ts'
-import { describeGoal, serializeCondition } from '../../../../contract/condition.ts'
+import { serializeCondition } from '../../../../contract/condition.ts'
+import { describeGoal } from '../../../../contract/goal-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { asSystem } from '../../../../contract/system/lab.ts'
 import { describeOverlooked } from '../../../../scenario/sweep/overlooked.ts'

@@ -1,5 +1,6 @@
 import './trial-results.css'
-import { describeBounds, formatResult, type Measurement } from '../../../../contract/condition.ts'
+import type { Measurement } from '../../../../contract/condition.ts'
+import { describeBounds, formatResult } from '../../../../contract/goal-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Goal } from '../../../../contract/preset.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'

@@ -1,6 +1,7 @@
 import { codeBlock, escapeText, inlineLink } from '../../../../base/markdown.ts'
 import { formatNumber, formatRoundedDuration, formatTimestamp } from '../../../../base/units.ts'
-import { describeAct, formatMetrics } from '../../../../contract/display/text.ts'
+import { formatMetrics } from '../../../../contract/display/metric-text.ts'
+import { describeAct } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { topLevelState } from '../../../../machine/machine.ts'
 import { toMermaid } from '../../../../machine/mermaid.ts'
