@@ -156,7 +156,9 @@ export async function skipPausePoints(page: Page | BrowserContext): Promise<void
 
 /** Waits until the workbench shows its first frame. */
 export async function waitForLab(page: Page): Promise<void> {
-  await page.locator('.workbench [data-testid="clock"][data-event]').waitFor({ state: 'attached' })
+  // The page is laid out behind its poster, where a run does not play yet.
+  const clock = page.locator('#root:not(.poster + *) .workbench [data-testid="clock"][data-event]')
+  await clock.waitFor({ state: 'attached' })
 }
 
 /** Waits until the glossary has loaded. Until then, a tap on a term or a button defines nothing. */
