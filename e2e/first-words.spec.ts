@@ -21,10 +21,10 @@ interface Word {
   readonly index: number
   readonly x: number
   readonly y: number
-  readonly isOnButton: boolean
+  readonly isOnControl: boolean
 }
 
-/** Runs in the page. Lists the words in view that have three letters or more, with those on buttons last. */
+/** Runs in the page. Lists the words in view that have three letters or more, with those on controls last. */
 function listWords(): Word[] {
   const words: Word[] = []
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
@@ -33,6 +33,7 @@ function listWords(): Word[] {
     const isShown = element.checkVisibility({ visibilityProperty: true, opacityProperty: true })
     if (!isShown || element.closest('.unseen, .diagram-words')) continue
     const text = node.textContent!
+    const isOnControl = element.closest('button, .number-field') !== null
     for (const { 0: word, index } of text.matchAll(/[a-z][a-z-]+[a-z]/gi)) {
       const range = new Range()
       range.setStart(node, index)
@@ -42,22 +43,22 @@ function listWords(): Word[] {
       const x = box.x + box.width / 2
       const y = box.y + box.height / 2
       if (document.elementFromPoint(x, y)?.closest('.workbench-footer') === element.closest('.workbench-footer'))
-        words.push({ word: word.toLowerCase(), text, index, x, y, isOnButton: element.closest('button') !== null })
+        words.push({ word: word.toLowerCase(), text, index, x, y, isOnControl })
     }
   }
-  return words.sort((a, b) => Number(a.isOnButton) - Number(b.isOnButton))
+  return words.sort((a, b) => Number(a.isOnControl) - Number(b.isOnControl))
 }
 
-/** Taps each technical word, and lists those that stay unexplained. A button's word may be explained elsewhere. */
+/** Taps each technical word, and lists those that stay unexplained. A control's word may be explained elsewhere. */
 async function findUnexplained(page: Page, lab: string): Promise<string[]> {
   const finder = createTermFinder(lab)
   const notes: string[] = []
   const unexplained: string[] = []
-  for (const { index, isOnButton, text, word, x, y } of await page.evaluate(listWords)) {
+  for (const { index, isOnControl, text, word, x, y } of await page.evaluate(listWords)) {
     const definition = finder.findAll(text).find(({ start, end }) => start <= index && index < end)?.text
     const explains = (note: string): boolean =>
       note.toLowerCase().includes(word.replace(/s$/, '')) || (definition !== undefined && note.includes(definition))
-    if (PLAIN.has(word) || (isOnButton && notes.some(explains))) continue
+    if (PLAIN.has(word) || (isOnControl && notes.some(explains))) continue
     await page.touchscreen.tap(x, y)
     await runFor(page, 0)
     const note = (await page.getByRole('tooltip').allTextContents()).join()
