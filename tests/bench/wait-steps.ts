@@ -56,17 +56,18 @@ function openSystem(visit: Visit): Promise<void> {
   return open(visit, `${encodeLink({ scenario, breakpoints: [] }, lab)}&at=12000`, '[data-node]')
 }
 
-/** Pastes as soon as the home page's run is live, and starts the imported run as soon as its preview is there. */
+/** Pastes as soon as the home page's run is live, and starts the imported run as soon as its settings are there. */
 async function paste({ page, site, watch }: Visit, text: string): Promise<void> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.goto(site, { waitUntil: 'domcontentloaded' })
   await waitForPaint(page, 'body:not(:has(> .poster)) .import-line')
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
   await watch.start(() => page.keyboard.press('ControlOrMeta+v'))
-  const start = '.import-preview ~ * .primary:enabled'
-  await watch.untilShown('preview', start)
+  await watch.untilShown('first limit', '.entry-limits li')
+  const start = 'dialog .primary:enabled'
+  await watch.untilShown('settings', start)
   await page.locator(start).press('Enter')
-  await watch.untilShown('first breaking point', '.breaking-point')
+  await watch.untilShown('first result in the lab', '.breaking-point')
 }
 
 const PROBE = /```yaml\n(.*?) *```/s.exec(readFileSync('README.md', 'utf8'))![1]!
