@@ -12,15 +12,22 @@ const headings: Readonly<Record<ValueSource, string>> = {
   assumed: 'Assumed',
 }
 
-/** Lists an import's settings, grouped by where each value came from. Assumed values appear only if worth checking. */
+/**
+ * Lists an import's settings that apply, grouped by where each value came from. Assumed values appear only if worth
+ * checking.
+ */
 export function SettingsBySource({ lab, plan }: { readonly lab: AnyLab; readonly plan: ImportPlan }) {
   const values = applyDependentBounds(lab.params, plan.scenario.params)
   const isListed = (key: string): boolean =>
     plan.sources[key] !== 'assumed' ||
     key in plan.assumed ||
     Object.values(plan.files).some(({ settings }) => key in settings)
+  const applies = (key: string): boolean =>
+    plan.sources[key] === 'unread' || getParam(lab, key).shownWhen?.(values) !== false
   return Object.entries(headings).map(([source, heading]) => {
-    const keys = Object.keys(plan.sources).filter((key) => plan.sources[key] === source && isListed(key))
+    const keys = Object.keys(plan.sources).filter(
+      (key) => plan.sources[key] === source && isListed(key) && applies(key),
+    )
     if (keys.length === 0) return null
     return (
       <section key={source}>
