@@ -15,6 +15,8 @@ test.each([
   ['a stack trace', 'TimeoutError: no response\n  at call (client.js)', [], true, 'quietly'],
   ['a few words', 'pods restart', [], true, undefined],
   ['one setting', 'strategy: Recreate', [], true, 'quietly'],
+  ['YAML without its line breaks', 'strategy: rollingUpdate: maxSurge: 1', [], true, 'text'],
+  ['a log line', 'error: statusCode: 503', [], true, 'quietly'],
   ['a command', 'kubectl autoscale deployment web --max=4', [], true, 'quietly'],
   ['a long text', 'x'.repeat(5001), [], false, 'text'],
 ])('%s is pasted', (_, text, files, isSearch, opens) => {

@@ -4,6 +4,9 @@ const IMPORTABLE = /\n|^<?(?:https?:\/\/|file:\/\/|#\/)\S*$|^[\w.-]+ ?=|[;}]$|^(
 /** One line that may be a setting or a command: `periodSeconds: 5`, `--max=10` or `CircuitBreaker(3, …)`. */
 const MAYBE_SETTING = /^[\w.-]+: | --\w|=\d|\([\d.]|^SET /
 
+/** YAML that has lost its line breaks: `strategy: rollingUpdate: maxSurge: 1`. Log lines rarely have two such keys. */
+const JOINED_YAML = /^(?=[\w.-]+: )(?:.*?\b[a-z]+[A-Z]\w*: ){2}/
+
 /** A key with a value, a directive, an arrow, or a row that ends in a number. */
 const STRUCTURED_LINE = /^[ \t-]*"?[\w.-]+"? ?[:=]|[;{}\d][ \t]*$|-->/
 
@@ -25,6 +28,7 @@ export function planPaste(text: string, files: readonly Pick<File, 'type'>[]): P
   const isPicture = text.trim() !== '' && files.every(({ type }) => type.startsWith('image/'))
   if (files.length > 0 && !isPicture && !text.includes('\t')) return { isSearch: false, opens: 'files' }
   if (text.length > MAX_SEARCH_LENGTH) return { isSearch: false, opens: 'text' }
+  if (JOINED_YAML.test(text.trim()) && !text.trim().includes('\n')) return { isSearch: true, opens: 'text' }
   if (!IMPORTABLE.test(text.trim()))
     return { isSearch: true, opens: MAYBE_SETTING.test(text.trim()) ? 'quietly' : undefined }
   return { isSearch: true, opens: isProse(text.trim()) ? 'quietly' : 'text' }
