@@ -170,6 +170,21 @@ function useOtherEntries(lab: AnyLab) {
   return useEntryResults(text?.files, { chosen, searched: configs.map(([id]) => id) })
 }
 
+/** Shows the calculated limits of the imported entry until the search, which needs a worker, has its first results. */
+function ImportedLimits({ lab }: { readonly lab: AnyLab }) {
+  const importId = useSession(selectImport)?.importId
+  const chosen = Object.fromEntries(
+    labsWithBreakingPoints.flatMap((id) => {
+      const config = findImportedConfig(importId, id)
+      return config ? [[id, config.name]] : []
+    }),
+  )
+  const { listed } = useEntryResults(findImportedConfig(importId, lab.id)?.texts.at(-1)?.files, { chosen })
+  return (
+    <EntryLimits title="Limits, as imported" listed={listed.filter(({ result }) => !result.isProblem)} notices={[]} />
+  )
+}
+
 function SearchStatus() {
   const { failure, progress, status } = useBreakingPoints()
   if (status === 'done') return null
@@ -223,6 +238,7 @@ export default function BreakingPoints({ lab }: { readonly lab: AnyLab }) {
           />
         ))}
       </ul>
+      {status === 'searching' && shown.length === 0 && <ImportedLimits lab={lab} />}
       <LoadForm lab={lab} listed={shown} />
       <SearchStatus />
       <ExportOffer lab={lab} listed={shown} />

@@ -1,6 +1,6 @@
 // The limits that imported files decide by themselves, which are calculated on the page and need no run.
 import './entry-limits.css'
-import { useEffect, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import type { Project } from '../../../../formats/syntax/project.ts'
 import { loadImportRules } from '../../../../labs/breaking-point-catalog.ts'
 import { labsWithBreakingPoints } from '../../../../labs/catalog.ts'
@@ -10,6 +10,7 @@ import { describeBreakingPoint } from '../../../../scenario/breaking-points/text
 import type { EntryOptions, EntryResults } from '../../../../scenario/config/entry-results.ts'
 import { fetchLabs } from '../../../state/session/loaded-labs.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
+import { groupAlike } from './alike-entries.ts'
 
 type Options = Omit<EntryOptions, 'loadRules'>
 
@@ -45,13 +46,16 @@ export function useEntryResults(files: Project | undefined, options: Options = {
   return answer && answer.files === files && answer.key === key ? answer.found : NONE
 }
 
+/** Whether `useEntryResults` has no answer yet. */
+export const isPending = (results: EntryResults): boolean => results === NONE
+
 /** A project of hundreds of workloads has thousands of results. */
 const PAGE_SIZE = 30
 
 function EntryLimit({ assumed, entry, lab, result }: ListedResult) {
   const { dependsOn, title, verdict } = describeBreakingPoint(lab, result, assumed)
   return (
-    <li data-problem={result.isProblem}>
+    <>
       <b>
         {result.isProblem && 'Problem: '}
         {entry !== undefined && `${entry}: `}
@@ -61,24 +65,38 @@ function EntryLimit({ assumed, entry, lab, result }: ListedResult) {
       <small>
         <Quantities text={dependsOn} />
       </small>
-    </li>
+    </>
   )
 }
 
 export function EntryLimits({ listed, notices, title }: EntryResults & { readonly title: string }) {
   const [count, setCount] = useState(PAGE_SIZE)
+  const rows = useMemo(
+    () => (listed.length > PAGE_SIZE ? groupAlike(listed) : listed.map((first) => ({ first, others: [] }))),
+    [listed],
+  )
   if (listed.length + notices.length === 0) return null
   return (
     <div className="entry-limits">
       <h3>{title}</h3>
       <ul>
-        {listed.slice(0, count).map((each) => (
-          <EntryLimit key={`${each.lab.id} ${each.entry} ${each.result.key}`} {...each} />
+        {rows.slice(0, count).map(({ first, others }) => (
+          <li key={`${first.lab.id} ${first.entry} ${first.result.key}`} data-problem={first.result.isProblem}>
+            <EntryLimit {...first} />
+            {others.length > 0 && (
+              <details>
+                <summary>
+                  The same for {others.length === 1 ? 'another entry' : `${others.length} more entries`}
+                </summary>
+                {others.join(', ')}
+              </details>
+            )}
+          </li>
         ))}
       </ul>
-      {listed.length > count && (
+      {rows.length > count && (
         <button type="button" className="button small" onClick={() => setCount(Infinity)}>
-          Show all {listed.length}
+          Show all {rows.length}
         </button>
       )}
       {notices.length > 0 && <p>{notices.join(' ')}</p>}
