@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { earlySearch, usePendingPastes } from '../../features/site/search/store.ts'
+import { usePastedSearch, usePendingPastes } from '../../features/site/search/store.ts'
 import { useDialogs } from '../../state/page/dialogs.ts'
 import { pickFiles } from '../../ui/pick-files.ts'
 import { openDroppedFile } from '../file-drop.ts'
@@ -16,12 +16,19 @@ function openPasted(event: ClipboardEvent): Promise<void> | undefined {
   const { files } = event.clipboardData
   const text = event.clipboardData.getData('text/plain')
   const { isSearch, opens } = planPaste(text, [...files])
+  const search = (): void => usePastedSearch.setState(text.replace(/\s+/g, ' ').trim())
   const field = document.querySelector<HTMLElement>('search input')
-  if (!isSearch) event.preventDefault()
+  // Scrolling to the search would download the labs' pictures, so a likely configuration goes there only if unread.
+  const isSearchDeferred = isSearch && opens === 'text'
+  if (!isSearch || isSearchDeferred) event.preventDefault()
   else if (field) field.focus()
-  else earlySearch.text = text.replace(/\s+/g, ' ').trim()
+  else search()
   if (opens === 'files') return openFiles([...files])
-  return opens && openDroppedFile(new File([text], 'Pasted text'), undefined, opens === 'quietly')
+  if (!opens) return undefined
+  const before = location.href
+  return openDroppedFile(new File([text], 'Pasted text'), undefined, opens === 'quietly').then(() => {
+    if (isSearchDeferred && location.href === before && useDialogs.getState().shown === 'none') search()
+  })
 }
 
 /** Says that the home page takes what is pasted or dropped on it. */
@@ -31,28 +38,23 @@ export function ImportLine() {
     const onPaste = (event: ClipboardEvent): void => {
       const opened = openPasted(event)
       if (!opened) return
-      // The status is far down the page, and a paste may happen anywhere.
-      document.querySelector('.import-line')?.scrollIntoView({ block: 'nearest' })
       usePendingPastes.setState((count) => count + 1)
       void opened.finally(() => usePendingPastes.setState((count) => count - 1))
     }
     addEventListener('paste', onPaste)
     return () => {
       removeEventListener('paste', onPaste)
-      earlySearch.text = ''
+      usePastedSearch.setState('')
     }
   }, [])
   return (
     <p className="import-line">
       <b role="status">{reading > 0 && 'Reading what you pasted…'}</b>
-      {/* Hidden instead of removed, so that the page does not move. */}
-      <span style={reading > 0 ? { visibility: 'hidden' } : undefined}>
-        Or paste a configuration, recorded load, Mermaid diagram or link here. You can also drop or{' '}
-        <button type="button" onClick={() => pickFiles((files) => void openFiles(files))}>
-          open a file
-        </button>
-        .
-      </span>
+      Or paste a configuration, recorded load, Mermaid diagram or link here. You can also drop or{' '}
+      <button type="button" onClick={() => pickFiles((files) => void openFiles(files))}>
+        open a file
+      </button>
+      .
     </p>
   )
 }

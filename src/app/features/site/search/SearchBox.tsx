@@ -14,7 +14,7 @@ import { useAllLabs } from '../catalog/use-all-labs.ts'
 import { listCommands } from './commands.ts'
 import { buildSearchEntries, type SearchEntry } from './entries.ts'
 import { createSearch, type SearchResults } from './search.ts'
-import { earlySearch, usePendingPastes } from './store.ts'
+import { usePastedSearch, usePendingPastes } from './store.ts'
 
 const openLab = () => (usePage.getState().page.kind === 'lab' ? useSession.getState().lab : undefined)
 
@@ -56,7 +56,7 @@ function useSearchResults(typed: string, palette: boolean): SearchResults {
 
 /** A search field with results. In `palette` mode the list is always open and includes commands. */
 export default function SearchBox({ palette = false }: { readonly palette?: boolean }) {
-  const [{ typed, at }, setQuery] = useState({ typed: palette ? '' : earlySearch.text, at: 0 })
+  const [{ typed, at }, setQuery] = useState({ typed: '', at: 0 })
   const [focused, setFocused] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   const id = useId()
@@ -65,9 +65,13 @@ export default function SearchBox({ palette = false }: { readonly palette?: bool
   const count = found.entries.length
   const highlight = Math.min(at, count - 1)
   useEffect(() => (palette ? undefined : setPageShortcuts({ '/': () => field.current?.focus() })), [palette])
+  const pasted = usePastedSearch()
   useEffect(() => {
-    if (earlySearch.text !== '' && !palette) field.current?.focus()
-  }, [palette])
+    if (pasted === '' || palette) return
+    setQuery({ typed: pasted, at: 0 })
+    field.current?.focus()
+    usePastedSearch.setState('')
+  }, [palette, pasted])
   const handleKeyDown = (event: KeyboardEvent): void => {
     if (!open || event.nativeEvent.isComposing || !['ArrowDown', 'ArrowUp', 'Enter'].includes(event.key)) return
     event.preventDefault()

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 
-/** Text that was pasted before the search field had loaded. The field starts with it. */
-export const earlySearch = { text: '' }
+/** Pasted text that waits for the home page's search field to take it. */
+export const usePastedSearch = create<string>()(() => '')
 
 /** How many pastes on the home page are being read as a possible import. */
 export const usePendingPastes = create<number>()(() => 0)
