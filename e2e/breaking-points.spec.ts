@@ -162,6 +162,43 @@ test('a paste lists the limits of every location before a run starts, and keeps 
   await expect(signIn).toContainText('a burst of up to 3 calls holds')
 })
 
+for (const [width, height] of [
+  [1280, 620],
+  [390, 664],
+] as const)
+  test(`a paste leads with its limits at ${width}×${height}, and no lab opens or plays behind them`, async ({
+    page,
+  }) => {
+    const errors = collectErrors(page)
+    await page.setViewportSize({ width, height })
+    await page.goto('./#/')
+    await expect(page.locator('html')).toHaveAttribute('data-plays')
+    await pasteOnHomePage(page, PROBE)
+    const first = page.getByRole('region', { name: 'What your file decides' }).getByRole('listitem').first()
+    await expect(first).toContainText('Over 30 s, the pod restarts forever.')
+    await expect(button(page, /^Start a run with the/)).toBeEnabled()
+    await expect(first).toBeInViewport({ ratio: 1 })
+    await expect(page.getByLabel('Text to import')).toHaveValue(PROBE)
+    await expect(page.locator('html')).not.toHaveAttribute('data-plays')
+    await expect(page).toHaveURL(/#\/$/)
+    expect(await findViolations(page, 'dialog')).toEqual([])
+    await button(page, 'Cancel').click()
+    await expect(page.locator('html')).toHaveAttribute('data-plays')
+    expect(errors).toEqual([])
+  })
+
+test('workloads with the same limits share their lines', async ({ page }) => {
+  const deployment = (_: unknown, index: number): string =>
+    `kind: Deployment\nmetadata: { name: web${index} }\n` +
+    'spec: { template: { spec: { containers: [{ name: app, livenessProbe: { periodSeconds: 10 } }] } } }\n'
+  await page.goto('./#/')
+  await pasteOnHomePage(page, Array.from({ length: 31 }, deployment).join('---\n'))
+  const start = page.locator('.entry-limits li').filter({ hasText: 'How slow may a start be?' })
+  await expect(start).toHaveCount(1)
+  await start.getByText('The same for 30 more entries').click()
+  await expect(start.getByText(/web30/)).toBeVisible()
+})
+
 test('a lab that declares no breaking points offers only the sweep in that tab', async ({ page }) => {
   await openAt(page, '/hysteresis/play?breakingPoints=true', 1000)
   await expect(page.getByRole('tabpanel', { name: 'Breaking points' }).getByRole('button')).toHaveText([

@@ -173,13 +173,37 @@ spec:
             periodSeconds: 7
             successThre`,
   )
-  await expect(page).toHaveURL(/deployment-controller/)
+  await expect(page.getByRole('heading', { name: 'Settings for the lab “Deployment controller”' })).toBeVisible()
   await expect(page.getByRole('dialog').getByText(/is cut short: “successThre”/)).toBeVisible()
   await page.getByRole('button', { name: 'Open it in Health checks' }).click()
   await expect(page.getByRole('dialog').getByText('7 s', { exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Open it in the system builder' }).click()
   await expect(page).toHaveURL(/#\/system/)
   await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/^kind: Deployment/)
+})
+
+test('a rollout that has lost its line breaks is reported, and searched for', async ({ page }) => {
+  await page.goto('./#/')
+  await pasteOnHomePage(page, 'strategy: rollingUpdate: maxSurge: 1')
+  await expect(page.locator('.notice')).toContainText('a nested key cannot be on the same line')
+  await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue('strategy: rollingUpdate: maxSurge: 1')
+})
+
+test('the settings list a weight only for each backend of the file', async ({ page }) => {
+  await openAt(page, '/api-gateway', 1000)
+  await openImporter(page, 'Import a gateway')
+  await page.getByLabel('Text to import').fill('upstream api {\n  server a:80 weight=2;\n  server b:80;\n}')
+  await expect(page.locator('.import-preview dt').filter({ hasText: /weight/i })).toHaveCount(2)
+})
+
+test('a recorded load that is pasted on the home page joins the run of its lab', async ({ page }) => {
+  await page.goto('./#/')
+  await pasteOnHomePage(page, 'time,rps\n0,120\n120,400\n')
+  await expect(page.locator('.fault-button').first()).toBeAttached()
+  await expect(page.getByTestId('clock')).toHaveAttribute('data-event', /\d/)
+  await button(page, /^Start a run/).click()
+  await button(page, 'Share').click()
+  await expect(page.getByLabel('Link')).toHaveValue(/trace=0:120,120:400/)
 })
 
 test('one of several breakers can be selected, and its warnings are shown', async ({ page }) => {

@@ -164,7 +164,7 @@ function CurrentPage({ page }: { readonly page: Page }) {
 
 function CurrentDialog() {
   const dialog = useDialogs()
-  const lab = useSession((state) => state.lab)
+  const lab = useSession((state) => ('lab' in dialog ? dialog.lab : state.lab))
   return (
     <>
       {dialog.shown === 'help' && <HelpDialog onClose={closeDialog} />}

@@ -22,13 +22,6 @@ const READS = 'Setpoint reads configurations, recorded load, Mermaid diagrams, a
 
 const loadBuilder = () => import('../features/builder/system/files.ts')
 
-/** Preloads the import dialog and its results while a text is being read. A load error is reported when they open. */
-const preloadImportViews = (): void =>
-  void Promise.allSettled([
-    import('../features/sharing/import/ImportDialog.tsx'),
-    import('../features/play/breaking-points/BreakingPoints.tsx'),
-  ])
-
 /** Opens a link's fragment on this site, whichever site the link names. */
 function openLink(link: string): void {
   const fragment = findLinkFragment(link, location.origin)
@@ -54,7 +47,8 @@ async function listImportTargets(
     return text.length > MAX_FILE_LENGTH ? systems : listDiagramTargets(text, systems)
   }
   const importing = import('../features/sharing/import/find-importers.ts')
-  preloadImportViews()
+  // The dialog loads while the text is read. A load error is reported when it opens.
+  import('../features/sharing/import/ImportDialog.tsx').catch(() => undefined)
   const imports = await (await importing).findImports(all)
   if (typeof imports !== 'object') {
     const systems = await listSystems()
@@ -81,12 +75,14 @@ export async function openAnyFile(file: File, all: readonly File[], isSearch: bo
 async function openByContent(file: File, all: readonly File[], isSearch: boolean): Promise<void> {
   const error = await openFile(file)
   if (error === undefined) return
-  const { presentSequenceFile } = await import('../features/sharing/present/actions.ts')
-  if (await presentSequenceFile(file)) return
   // A dropped folder is not in `all` and has no text. With several files, the import itself reports unreadable ones.
   const text = all.includes(file)
     ? await (all.length > 1 ? readFileText(file).catch(() => '') : readFileText(file))
     : ''
+  if (text.includes('"setpointSequence"')) {
+    const { presentSequenceFile } = await import('../features/sharing/present/actions.ts')
+    if (await presentSequenceFile(file)) return
+  }
   if (LINK.test(text.trim())) return openLink(text.trim())
   if (looksLikeSystem(text)) return void (await (await loadBuilder()).openSystem(text))
   const isBuilding = usePage.getState().page.kind === 'lab' && isSystem(useSession.getState().lab)

@@ -5,8 +5,8 @@ import { listDroppedFiles } from './folders.ts'
 interface DialogProps {
   readonly onClose: () => void
   readonly title: string
-  /** Use `wide` for tables and code, and `top` for the command palette. */
-  readonly shape?: 'normal' | 'wide' | 'top'
+  /** Use `wide` for tables and code, `full` for two columns, and `top` for the command palette. */
+  readonly shape?: 'normal' | 'wide' | 'full' | 'top'
   /** Shows the title to screen readers only. */
   readonly hideTitle?: boolean
   /** Handles a file dropped on the dialog. `all` has every file of the drop. */

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import type { AnyLab } from '../../../contract/lab.ts'
 import type { ProjectFile } from '../../../formats/syntax/project.ts'
 
 /** A place that can read what the user pasted or dropped. */
@@ -22,6 +23,8 @@ export type DialogState =
   | { readonly shown: 'system-import'; readonly text?: string; readonly files?: readonly File[] }
   | {
       readonly shown: 'import'
+      /** The importer's lab, which opens only when the run starts. The default is the open lab. */
+      readonly lab?: AnyLab
       readonly source: string
       readonly skipped?: readonly string[]
       readonly files?: readonly ProjectFile[] | undefined

@@ -15,6 +15,7 @@ import {
   toPastedFile,
 } from '../../../../formats/syntax/project.ts'
 import { loadImportRules } from '../../../../labs/breaking-point-catalog.ts'
+import { labsWithBreakingPoints } from '../../../../labs/catalog.ts'
 import { toChosenEntry } from '../../../../scenario/config/every-lab.ts'
 import {
   type ImportError,
@@ -30,15 +31,16 @@ import type { ValueSources } from '../../../../scenario/config/value-sources.ts'
 import { sizeLimitNotice } from '../../../../scenario/notice.ts'
 import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
 import { formatActiveWarnings } from '../../../../scenario/warnings.ts'
-import { play, suspendPlayback } from '../../../state/run/playback.ts'
+import { keepPaused } from '../../../state/run/playback.ts'
+import { preloadLab } from '../../../state/run/simulation-connection.ts'
 import { useLabTools } from '../../../state/session/lab-tools.ts'
-import { useSession } from '../../../state/session/session.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { describeReadError } from '../../../ui/file-text.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 import { pickFiles } from '../../../ui/pick-files.ts'
-import { EntryLimits, useEntryResults } from '../../play/breaking-points/EntryLimits.tsx'
+import { FileLimits, useFileLimits } from './FileLimits.tsx'
 import { OtherImporters } from './OtherImporters.tsx'
+import { openLab } from './open-lab.ts'
 import { importIntoOtherLabs, type OtherLabs } from './other-labs.ts'
 import { ProjectText } from './ProjectText.tsx'
 import { addFiles, type ChosenProject, readProject } from './read-project.ts'
@@ -60,23 +62,7 @@ interface ImportDialogProps {
 /** Returns the text of a project that has one file. Only such a text is offered again after the dialog closes. */
 const soleTextOf = (files: Project = []): string => (files.length === 1 ? toFiles(files)[0]!.text : '')
 
-/** Keeps the run behind the dialog paused, because it would slow the reading down. Call the result to resume it. */
-function holdPlayback(): () => void {
-  let wasPlaying = false
-  function hold(): void {
-    if (!useSession.getState().playing) return
-    wasPlaying = true
-    suspendPlayback()
-  }
-  hold()
-  const stop = useSession.subscribe(hold)
-  return () => {
-    stop()
-    if (wasPlaying) play()
-  }
-}
-
-/** Imports pasted text or a project's files, with a preview of their limits and of the resulting settings. */
+/** Imports pasted text or a project's files, and shows their limits beside the resulting settings. */
 export default function ImportDialog({ lab, source, initialFiles, skipped = [], onClose }: ImportDialogProps) {
   const tools = useLabTools(lab)
   const found = useMemo(
@@ -91,11 +77,17 @@ export default function ImportDialog({ lab, source, initialFiles, skipped = [], 
   const [attempt, setAttempt] = useState(0)
   const [choice, setChoice] = useState<{ readonly files: Project; readonly name: string }>()
   const wanted = choice?.files === files ? choice.name : undefined
-  const first = useImportResult(lab, found, files, attempt)
-  const chosen = useImportResult(lab, wanted === undefined ? undefined : found, files, attempt, wanted)
+  const isConfig = found?.group === 'mechanism' && hasMatch(files, /\S/)
+  const limits = useFileLimits(isConfig ? files : undefined)
+  const hasLimits = isConfig && (labsWithBreakingPoints.includes(lab.id) || limits.results.listed.length > 0)
+  // The settings wait for the limits, and the run for both, because they share the connection and the main thread.
+  const importer = limits.isBusy ? undefined : found
+  const first = useImportResult(lab, importer, files, attempt)
+  const chosen = useImportResult(lab, wanted === undefined ? undefined : importer, files, attempt, wanted)
   const read = wanted === undefined ? first : chosen
-  const limits = useEntryResults(found?.group === 'mechanism' && hasMatch(files, /\S/) ? files : undefined)
-  useEffect(holdPlayback, [])
+  const isRead = read !== undefined
+  useEffect(() => (isRead ? preloadRun(lab) : undefined), [isRead, lab])
+  useEffect(keepPaused, [])
   if (!found) return null
   /** Returns false if the files are too long. */
   const show = (next: Project): boolean => {
@@ -130,45 +122,48 @@ export default function ImportDialog({ lab, source, initialFiles, skipped = [], 
   const names = Object.keys(set ?? {})
   const ready = read && 'set' in read ? read : undefined
   const plan = ready && set && planImport(lab, ready.rules, found, { settings: set, sources: ready.sources })
+  const start = async (): Promise<void> => {
+    if (!ready || !plan) return
+    for (const { text } of toFiles(files)) saveTypedText(dialog, '', text)
+    onClose()
+    await openLab(lab)
+    const kept = { files: [...files], wanted, name: wanted ?? ready.names?.[0] }
+    startImportedRun(lab, ready.rules, found, plan, kept, ready.others)
+  }
   return (
-    <Dialog onClose={onClose} title={found.label} shape="wide" onFile={(_, all) => take(all)}>
-      <p>{found.help}</p>
-      <ProjectText files={files} placeholder={found.example} onEdit={edit} />
-      <Sources accept={found.accept} onFiles={take} onText={showText} example={found.example}>
-        {named.some(formatOf) && (
-          <button
-            type="button"
-            className="button"
-            onClick={() => pickFiles((added) => take(addFiles(named, added), false))}
-          >
-            Add files
-          </button>
-        )}
-        <TypedTextButton dialog={dialog} text={soleTextOf(files)} onText={showText} />
-      </Sources>
-      {loaded.files === files && loaded.skipped.length > 0 && <p>{describeSkipped(loaded.skipped)}</p>}
-      <EntryLimits title="What your file decides" {...limits} />
-      <Choice read={first} wanted={wanted} onChoose={(name) => setChoice({ files, name })} />
-      <p role="alert" className="failed-text">
-        {fileError && `${fileError} Nothing was changed.`}
-      </p>
-      {read instanceof Error ? (
-        <LoadError what="The importer" failure={read} onRetry={() => setAttempt(attempt + 1)} />
-      ) : (
-        <Preview lab={lab} read={read} plan={plan} files={files} dialog={dialog} />
-      )}
+    <Dialog onClose={onClose} title={found.label} shape={hasLimits ? 'full' : 'wide'} onFile={(_, all) => take(all)}>
+      <div className="import-columns">
+        {hasLimits && <FileLimits {...limits} />}
+        <div className="import-source">
+          {hasLimits ? <h3>Settings for the lab “{lab.title}”</h3> : <p>{found.help}</p>}
+          <ProjectText files={files} placeholder={found.example} onEdit={edit} />
+          <Sources accept={found.accept} onFiles={take} onText={showText} example={found.example}>
+            {named.some(formatOf) && (
+              <button
+                type="button"
+                className="button"
+                onClick={() => pickFiles((added) => take(addFiles(named, added), false))}
+              >
+                Add files
+              </button>
+            )}
+            <TypedTextButton dialog={dialog} text={soleTextOf(files)} onText={showText} />
+          </Sources>
+          {loaded.files === files && loaded.skipped.length > 0 && <p>{describeSkipped(loaded.skipped)}</p>}
+          <Choice read={first} wanted={wanted} onChoose={(name) => setChoice({ files, name })} />
+          <p role="alert" className="failed-text">
+            {fileError && `${fileError} Nothing was changed.`}
+          </p>
+          {read instanceof Error ? (
+            <LoadError what="The importer" failure={read} onRetry={() => setAttempt(attempt + 1)} />
+          ) : (
+            <Preview lab={lab} read={read} plan={plan} files={files} dialog={dialog} />
+          )}
+          {hasLimits && <p>{found.help}</p>}
+        </div>
+      </div>
       <div className="dialog-buttons">
-        <button
-          type="button"
-          className="button primary"
-          disabled={names.length === 0}
-          onClick={() => {
-            const kept = { files: [...files], wanted, name: wanted ?? ready?.names?.[0] }
-            if (ready && plan) startImportedRun(lab, ready.rules, found, plan, kept, ready.others)
-            for (const { text } of toFiles(files)) saveTypedText(dialog, '', text)
-            onClose()
-          }}
-        >
+        <button type="button" className="button primary" disabled={names.length === 0} onClick={start}>
           Start a run with {names.length === 1 ? 'this setting' : `these ${names.length || ''} settings`}
         </button>
         <button type="button" className="button" onClick={onClose}>
@@ -177,6 +172,12 @@ export default function ImportDialog({ lab, source, initialFiles, skipped = [], 
       </div>
     </Dialog>
   )
+}
+
+/** Fetches what the run and its results need while the user reads. A load error is reported when they open. */
+function preloadRun({ id }: AnyLab): void {
+  preloadLab(id)
+  import('../../play/breaking-points/BreakingPoints.tsx').catch(() => undefined)
 }
 
 const settingsOf = (set: Readonly<Record<string, ParamValue | undefined>>): ParamValues =>
@@ -338,7 +339,6 @@ function Preview({ dialog, files, lab, plan, read }: PreviewProps) {
     <div className="import-preview" role="status">
       {!read && hasMatch(files, /\S/) && <p>Reading the text…</p>}
       {read && 'failed' in read && <p className="failed-text">{read.failed} Nothing was changed.</p>}
-      {read && (!('failed' in read) || mayBelongElsewhere(read)) && <OtherImporters current={dialog} input={files} />}
       {notices.length > 0 && (
         <ul className="sentences">
           {notices.map((notice) => (
@@ -347,6 +347,7 @@ function Preview({ dialog, files, lab, plan, read }: PreviewProps) {
         </ul>
       )}
       {plan && <SettingsBySource lab={lab} plan={plan} />}
+      {read && (!('failed' in read) || mayBelongElsewhere(read)) && <OtherImporters current={dialog} input={files} />}
     </div>
   )
 }

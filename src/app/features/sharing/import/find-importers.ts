@@ -14,22 +14,18 @@ import {
 import { findMatchingLab } from '../../../../scenario/config/matching-lab.ts'
 import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
 import { type ImportTarget, openDialog } from '../../../state/page/dialogs.ts'
-import { playLink } from '../../../state/page/lab-links.ts'
-import { usePage } from '../../../state/routing/navigation.ts'
-import { fetchLabs } from '../../../state/session/loaded-labs.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { fetchLabs, useLoadedLabs } from '../../../state/session/loaded-labs.ts'
+import { getOpenLab, openLab } from './open-lab.ts'
 import { openMatchingLab } from './open-matching-lab.ts'
 import { type ChosenProject, readProject } from './read-project.ts'
 import { fetchLabsForText } from './reading-labs.ts'
 
-/** Returns the lab on screen. The home page's run is not one. */
-const getOpenLab = (): AnyLab | undefined =>
-  usePage.getState().page.kind === 'lab' ? useSession.getState().lab : undefined
-
-/** Navigates to an importer's lab and opens its dialog with the project. */
+/** Opens an importer's dialog with the project. A configuration is read before its lab opens. */
 export function openImport({ lab, source }: Pick<ImporterMatch, 'lab' | 'source'>, project: ChosenProject): void {
-  if (getOpenLab()?.id !== lab.id) location.hash = playLink(lab.id)
-  openDialog({ shown: 'import', source, ...project })
+  const importer = useLoadedLabs.getState().tools[lab.id]?.importers?.find(({ key }) => key === source)
+  // A recorded load is added to the lab's run, so it needs that run.
+  if (importer?.group !== 'mechanism') void openLab(lab)
+  openDialog({ shown: 'import', lab, source, ...project })
 }
 
 const loadAllImporters = async (): Promise<readonly Importer<Params>[]> =>

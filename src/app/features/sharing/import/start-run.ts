@@ -26,6 +26,7 @@ import { currentScenario } from '../../../state/run/simulation-connection.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
 import { setReceivedLink, useSession } from '../../../state/session/session.ts'
+import { getOpenLab } from './open-lab.ts'
 import { type OtherLabs, toFileSettings } from './other-labs.ts'
 
 /** Playback of an imported run is sped up until its longest duration fits into about this much real time. */
@@ -45,7 +46,7 @@ let latest: { readonly plan: ImportPlan; readonly received: string | undefined }
 function findOwnSurroundings(lab: AnyLab, rules: ImportRules, current: ParamValues): ParamValues {
   const session = useSession.getState()
   // Pasted text can be imported before the lab's run has started, in which case the user has changed nothing.
-  if (session.frame?.scenario.lab !== lab.id) return {}
+  if (getOpenLab()?.id !== lab.id || session.frame?.scenario.lab !== lab.id) return {}
   const prepared = useLesson.getState().active?.scenario.params ?? getPresetParams(lab, session.preset)
   const unchanged = { ...defaults(lab.params), ...rules.surroundings } as ParamValues
   const assumed = listAssumed(session)
@@ -61,8 +62,8 @@ const combineFiles = (files: ImportPlan['files']): ImportedFiles => ({
 })
 
 /**
- * Plans the run for an imported file. From the open run, it keeps only earlier imports and values that the user
- * entered.
+ * Plans the run for an imported file. If the lab is open, it keeps from its run only earlier imports and values that
+ * the user entered.
  */
 export function planImport(
   lab: AnyLab,
@@ -71,8 +72,9 @@ export function planImport(
   file: ImportedFiles,
 ): ImportPlan {
   const { received } = useSession.getState()
-  const current = { ...defaults(lab.params), ...selectUserSettings(useSession.getState()) } as ParamValues
-  const earlier = received !== undefined && latest?.received === received ? latest.plan : undefined
+  const isOpen = getOpenLab()?.id === lab.id
+  const current = { ...defaults(lab.params), ...(isOpen && selectUserSettings(useSession.getState())) } as ParamValues
+  const earlier = isOpen && received !== undefined && latest?.received === received ? latest.plan : undefined
   const assumed = listAssumed(useSession.getState())
   const entered = earlier
     ? { ...earlier.user, ...pick(differingFrom(current, earlier.scenario.params), (key) => !assumed.includes(key)) }
