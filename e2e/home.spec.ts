@@ -33,16 +33,31 @@ test('a visitor breaks and restores the backend on the home page, and is told wh
   expect(errors).toEqual([])
 })
 
+test('the home page’s diagram loads only the Latin subset of its font', async ({ page }) => {
+  await page.goto('./')
+  await button(page, 'Pause').click()
+  const countLoaded = () =>
+    page.evaluate(
+      () => [...document.fonts].filter(({ family, status }) => /Inter V/.test(family) && status !== 'unloaded').length,
+    )
+  await page.waitForFunction(() =>
+    performance.getEntriesByType('resource').some(({ name }) => /\.machine-.*\.json$/.test(name)),
+  )
+  await expect.poll(countLoaded).toBe(1)
+})
+
 test('a file that is pasted at the top of the home page shows that it is being read', async ({ page }) => {
   await page.goto('./')
   await button(page, 'Pause').click()
   const status = page.locator('search').getByRole('status')
-  const isInView = await status.evaluate((element) => {
+  const shown = await status.evaluate(async (element) => {
     const clipboardData = new DataTransfer()
     clipboardData.items.add(new File(['livenessProbe:\n  periodSeconds: 5'], 'pod.yaml'))
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
-    return element.getBoundingClientRect().top < innerHeight
+    // React renders in a microtask.
+    await Promise.resolve()
+    return { text: element.textContent, isInView: element.getBoundingClientRect().bottom < innerHeight, scrollY }
   })
-  expect(isInView).toBe(true)
+  expect(shown).toEqual({ text: 'Reading what you pasted…', isInView: true, scrollY: 0 })
   await expect(page.getByRole('dialog')).toContainText('Kubernetes probes')
 })

@@ -112,9 +112,11 @@ export async function loadLayouts(
   variant: DiagramVariant,
   notes: Readonly<Record<string, string>>,
 ): Promise<readonly DiagramLayout[]> {
-  const [drawings] = await Promise.all([fetchAllDrawings(lab, diagram), loadDiagramFont()])
+  // Prerendered drawings need only the Latin subset, but a user's labels can be in any script.
+  const [drawings] = await Promise.all([fetchAllDrawings(lab, diagram), loadDiagramFont('a')])
   const layouts = selectPrerendered(drawings, lab, diagram, variant)
   if (layouts.length > 0) return layouts
+  await loadDiagramFont()
   const names: LayoutName[] =
     getDiagramDefinition(lab, diagram).kind === 'sequence'
       ? ['tall', 'narrow']

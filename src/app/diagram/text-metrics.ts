@@ -3,8 +3,11 @@ import { DIAGRAM_FONT, FONT_SIZE } from './drawing-options.ts'
 
 let context: CanvasRenderingContext2D | null | undefined
 
-/** If the font fails to load, diagrams are drawn in the fallback font. */
-export const loadDiagramFont = (): Promise<unknown> => document.fonts.load(DIAGRAM_FONT).catch(() => [])
+/**
+ * Loads the font's subsets that have a character of `text`. Every subset has the space. If the font fails to load,
+ * diagrams are drawn in the fallback font.
+ */
+export const loadDiagramFont = (text = ' '): Promise<unknown> => document.fonts.load(DIAGRAM_FONT, text).catch(() => [])
 
 /** Width of a line of diagram text, in drawing units. Unlike `getBBox`, this does not force a page layout. */
 export function measureText(text: string, weight = 400): number {
