@@ -112,11 +112,9 @@ export async function loadLayouts(
   variant: DiagramVariant,
   notes: Readonly<Record<string, string>>,
 ): Promise<readonly DiagramLayout[]> {
-  // Prerendered drawings need only the Latin subset, but a user's labels can be in any script.
-  const [drawings] = await Promise.all([fetchAllDrawings(lab, diagram), loadDiagramFont('a')])
+  const [drawings] = await Promise.all([fetchAllDrawings(lab, diagram), loadDiagramFont()])
   const layouts = selectPrerendered(drawings, lab, diagram, variant)
   if (layouts.length > 0) return layouts
-  await loadDiagramFont()
   const names: LayoutName[] =
     getDiagramDefinition(lab, diagram).kind === 'sequence'
       ? ['tall', 'narrow']
