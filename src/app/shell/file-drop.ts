@@ -1,6 +1,5 @@
 import { useDialogs } from '../state/page/dialogs.ts'
 import { createRetryActions } from '../state/page/history.ts'
-import { keepPaused } from '../state/run/playback.ts'
 import { showNotice } from '../state/session/session.ts'
 import { listDroppedFiles } from '../ui/folders.ts'
 import { isAssetLoadError } from '../ui/module-loading.ts'
@@ -26,8 +25,6 @@ export function handleDroppedFiles(): void {
  * Opens a file of any supported kind, and reports a failure unless it is also a search. Only imports read `all` files.
  */
 export async function openDroppedFile(file: File, all: readonly File[] = [file], isSearch = false): Promise<void> {
-  // On a slow device, a playing run leaves the reading almost no time.
-  const release = keepPaused()
   try {
     const { openAnyFile } = await import('./open-any-file.ts')
     await openAnyFile(file, all, isSearch)
@@ -35,7 +32,5 @@ export async function openDroppedFile(file: File, all: readonly File[] = [file],
     if (isAssetLoadError(failure))
       showNotice('The import could not be loaded.', ['Nothing was changed.'], createRetryActions(undefined))
     else showNotice('This file could not be read. Nothing was changed.')
-  } finally {
-    release()
   }
 }

@@ -7,6 +7,7 @@ import { MAX_FILE_LENGTH } from '../../scenario/sharing/file.ts'
 import { type ImportTarget, openDialog } from '../state/page/dialogs.ts'
 import { usePage } from '../state/routing/navigation.ts'
 import { openFile } from '../state/routing/open-file.ts'
+import { keepPaused } from '../state/run/keep-paused.ts'
 import { showNotice, useSession } from '../state/session/session.ts'
 import { readFileText } from '../ui/file-text.ts'
 import { findLinkFragment } from './pasted-link.ts'
@@ -64,11 +65,15 @@ async function listImportTargets(
  * none.
  */
 export async function openAnyFile(file: File, all: readonly File[], isSearch: boolean): Promise<void> {
+  // On a slow device, a playing run leaves the reading almost no time.
+  const release = keepPaused()
   try {
     await openByContent(file, all, isSearch)
   } catch (error) {
     if (!(error instanceof EncodingError)) throw error
     showNotice(`${error.message} Nothing was changed.`)
+  } finally {
+    release()
   }
 }
 

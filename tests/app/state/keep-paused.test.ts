@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest'
-import { keepPaused } from '../../../src/app/state/run/playback.ts'
+import { keepPaused } from '../../../src/app/state/run/keep-paused.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
 
 const open = (playing: boolean): void => useSession.setState({ playing, opened: { guided: false } })

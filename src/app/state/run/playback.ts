@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { Speed } from '../../../contract/preset.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { useLesson } from '../session/lesson.ts'
-import { dismissNotice, interruptBorrowers, type Session, useSession } from '../session/session.ts'
+import { dismissNotice, interruptBorrowers, useSession } from '../session/session.ts'
 import type { TimeRange } from '../session/time-range.ts'
 import { useVisibleDiagram } from '../session/visible-diagram.ts'
 import {
@@ -27,22 +27,6 @@ export function play(): void {
 
 /** Stops playback, but lets a seek or a replay finish. */
 export const suspendPlayback = (): void => useSession.setState({ playing: false })
-
-/** Keeps every run paused until the result is called, which resumes the open run if that would be playing. */
-export function keepPaused(): () => void {
-  let suspended: Session['opened'] | undefined
-  function suspend({ opened, playing }: Session): void {
-    if (!playing) return
-    suspended = opened
-    suspendPlayback()
-  }
-  suspend(useSession.getState())
-  const stop = useSession.subscribe(suspend)
-  return () => {
-    stop()
-    if (suspended === useSession.getState().opened) play()
-  }
-}
 
 /** Pauses playback. A seek in progress stops at the position that it has reached. */
 export function pause(): void {
