@@ -4,6 +4,8 @@ import { traceFile, withText } from '../../formats/syntax/traced-files.ts'
 import { TracedText } from '../../formats/syntax/traced-text.ts'
 
 const NAME = /[\w.-]+/g
+/** A workload's name, or that of one of its containers: `shop/proxy`. */
+const ENTRY = /^([\w.-]+)(?:\/[\w.-]+)?$/
 
 function indexDocuments(text: TracedText): ReadonlyMap<string, readonly TracedText[]> {
   const byName = new Map<string, TracedText[]>()
@@ -21,10 +23,11 @@ export function indexWorkloads(files: Project): (entry: string) => Project {
   if (!hasMatch(files, /^kind:/m) || hasMatch(files, /workloadRef|\btargetRef|Kustomization|^patches/m))
     return () => files
   const indexed = files.map((file) => ({ file, documents: indexDocuments(traceFile(file)) }))
-  return (entry) =>
-    entry.match(NAME)?.[0] === entry
-      ? indexed
-          .map(({ documents, file }) => withText(file, TracedText.join(documents.get(entry) ?? [])))
-          .filter(({ text }) => text !== '')
-      : files
+  return (entry) => {
+    const [, workload] = ENTRY.exec(entry) ?? []
+    if (workload === undefined) return files
+    return indexed
+      .map(({ documents, file }) => withText(file, TracedText.join(documents.get(workload) ?? [])))
+      .filter(({ text }) => text !== '')
+  }
 }
