@@ -22,7 +22,9 @@ const measureGroups = (svg: SVGSVGElement): readonly DOMRect[] =>
 function listObstacles({ svg, lines }: DiagramGraphics): readonly DOMRect[] {
   const boxes = [...svg.querySelectorAll('.d-shape, .d-patch, .d-head, .d-badge, .d-group-name')]
   const radius = LINE_RADIUS * svg.getScreenCTM()!.a
-  const points = lines.flatMap(({ line }) => {
+  // A flowchart's feedback arrow is no part, and so not among the lines.
+  const paths = [...lines.map(({ line }) => line), ...svg.querySelectorAll<SVGPathElement>('.d-start .d-line')]
+  const points = paths.flatMap((line) => {
     const matrix = line.getScreenCTM() ?? undefined
     return Array.from({ length: line.getTotalLength() / LINE_STEP + 1 }, (_, step) =>
       line.getPointAtLength(step * LINE_STEP).matrixTransform(matrix),
@@ -64,13 +66,11 @@ function place(label: SVGElement, group: SVGGElement, obstacles: readonly DOMRec
   ].map(([x, y]) => {
     const box = new DOMRect(x, y, width, height)
     const clipped = width * height - overlapArea(box, drawing)
-    // Most shares fill only the middle of the box, so a line through it is worse than one that grazes a corner.
-    const middle = new DOMRect(box.x + width / 6, box.y + height / 5, (2 * width) / 3, (3 * height) / 5)
-    const covered = sum(obstacles.map((each) => overlapArea(box, each) + 3 * overlapArea(middle, each)))
+    const covered = sum(obstacles.map((each) => overlapArea(box, each)))
     // A label that touches another node could be read as that node's.
     const around = new DOMRect(box.x - height / 2, box.y - height / 2, width + height, 2 * height)
     const neighbours = others.filter((each) => overlapArea(around, each) > 0).length
-    return { box, cost: Math.round((8 * clipped + covered) / unit ** 2) + neighbours }
+    return { box, cost: Math.round((4 * clipped + covered) / unit ** 2) + neighbours }
   })
   const { box } = candidates.reduce((best, each) => (each.cost < best.cost ? each : best))
   const { x, y } = new DOMPoint(box.x + width / 2, box.y + height / 2).matrixTransform(matrix.inverse())
