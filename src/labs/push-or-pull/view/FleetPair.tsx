@@ -66,7 +66,7 @@ function Panel({
         speed={speed}
         shown={nodes.length > 0 ? PANEL_COLUMNS : links.length}
         canCut={isSelected}
-        hasDots={isLow}
+        hasDots
       />
       <Node
         at={controller}
