@@ -149,3 +149,15 @@ test.each([
 ])('an import of %s from %s says where the real program differs', async (lab, name, notice) => {
   expect((await importConfig({ lab }, read(name))).warnings.join(' ')).toContain(notice)
 })
+
+test.each([
+  ['proxy_next_upstream error timeout http_502 http_503;', 'does not count a 500'],
+  ['proxy_next_upstream error timeout http_500; proxy_next_upstream_tries 1;', 'counts only a 500 that it retries'],
+  ['proxy_next_upstream error timeout http_500;', 'An ejection takes 3 errors'],
+])('NGINX with “%s” says whether a 500 ejects a server', async (directives, sentence) => {
+  const servers = 'server 10.0.0.1 max_fails=3; server 10.0.0.2 max_fails=3;'
+  const results = await check(
+    `upstream app { ${servers} } server { location / { ${directives} proxy_pass http://app; } }`,
+  )
+  expect(results.find(({ key }) => key === 'failingBackend')?.text).toContain(sentence)
+})

@@ -127,12 +127,14 @@ function describeEjection(values: GatewayParams): Finding<GatewayParams> {
       text: `An ejection takes ${formatCount(values.errorsInRow, 'errors')} in a row.`,
       decidedBy: ['errorsInRow'],
     }
-  return values.retryOn === 'noAnswer'
-    ? {
-        text: 'NGINX does not count a 500, because proxy_next_upstream does not list http_500.',
-        decidedBy: ['retryOn'],
-      }
-    : { text: `An ejection takes ${formatCount(values.maxFails, 'errors')}.`, decidedBy: ['maxFails'] }
+  if (!isRetryable(values, 'error'))
+    return {
+      text: 'NGINX does not count a 500, because proxy_next_upstream does not list http_500.',
+      decidedBy: ['retryOn'],
+    }
+  return values.tries > 1
+    ? { text: `An ejection takes ${formatCount(values.maxFails, 'errors')}.`, decidedBy: ['maxFails'] }
+    : { text: 'Up to 1.31.11, NGINX counts only a 500 that it retries, and it has one try.', decidedBy: ['tries'] }
 }
 
 export const breakingPoints: LabBreakingPoints<GatewayParams> = {

@@ -123,7 +123,7 @@ function calculateSlowResponse(values: ChainParams): Limit<ChainParams> | Findin
   if (fitting >= attempts)
     return {
       ...range,
-      text: `${each}, so a slow call repeats its work and takes up to ${longest}, plus backoff.`,
+      text: `${each}, so a slow call repeats its work and takes up to ${longest}, plus any backoff.`,
       decidedBy,
     }
   return {

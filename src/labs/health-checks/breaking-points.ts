@@ -306,7 +306,7 @@ export const breakingPoints: LabBreakingPoints<HealthParams> = {
     {
       key: 'slowResponse',
       question: 'How slowly may a pod respond to probes?',
-      quantityPhrase: 'A response time of',
+      quantityPhrase: 'In a running pod, a response time of',
       quantity: { kind: 'setting', key: 'slowLatency' },
       isOnlyInTestRuns: true,
       typical: 2 * SECOND,

@@ -22,7 +22,7 @@ export function describeQueueArrow({
   const { depth = 0, mark = 0 } = values
   const comparison = `${formatNumber(depth)}, ${compareWithWatermark({ depth, mark }, settings)}`
   // A queue that is smaller than its watermark uses its limit instead, which the arrow's own reason gives.
-  if (key === 'presses' && depth >= mark) return { reason: `The depth rose to ${comparison}, so backpressure starts.` }
+  if (key === 'presses' && depth >= mark) return { reason: `The depth is ${comparison}, so backpressure starts.` }
   if (key !== 'relaxes' || depth > mark) return {}
-  return { reason: `${mark === 0 ? 'The queue is empty' : `The depth fell to ${comparison}`}, so backpressure ends.` }
+  return { reason: `${mark === 0 ? 'The queue is empty' : `The depth is ${comparison}`}, so backpressure ends.` }
 }

@@ -78,7 +78,7 @@ export function QueueSystem({ compact, compared, data, params, speed }: LabViewP
               markers={lost > 0 ? place([LEG, LEG], { ...flows.lost, tone: 'failed' }) : []}
             />
             <Place box={[left, road - half - 18, right - left, 2 * half + 18]} className="queue-box">
-              <ItemQueue view={view} fullLength={Number(params['capacity'])} />
+              <ItemQueue view={view} fullLength={Number(params['capacity'])} isNarrow={layout.isNarrow} />
             </Place>
             <Place box={[left, heap, right - left, floor - heap]} className="queue-lost" object="lost" tone="failed">
               <Pile groups={[['failed', lost]]} capacity={growCapacity(MIN_PILE, lost, other.lost)} />
@@ -99,8 +99,14 @@ export function QueueSystem({ compact, compared, data, params, speed }: LabViewP
 /** The track of a watermark's handle lies below the queue, clear of its items. `shift` moves it right, in pixels. */
 const placeTrack = (shift: number) => ({ inset: `100% ${3 - shift}px -${GRIP_ROOM + 2}px ${3 + shift}px` })
 
+interface ItemQueueProps {
+  readonly fullLength: number
+  readonly isNarrow: boolean
+  readonly view: QueueViewData
+}
+
 /** The queue with its watermarks, which are fractions of `fullLength`. */
-function ItemQueue({ fullLength, view }: { readonly fullLength: number; readonly view: QueueViewData }) {
+function ItemQueue({ fullLength, isNarrow, view }: ItemQueueProps) {
   const { capacity, depth, isLosing, late, signal } = view
   const usesSignal = usesWatermarks(view)
   const signalTone = signal === 'green' ? undefined : signals[signal][0]
@@ -117,7 +123,7 @@ function ItemQueue({ fullLength, view }: { readonly fullLength: number; readonly
               : `${formatNumber(depth)} of ${formatNumber(capacity)}`}
           </span>
           <QueueKey look="late" count={late}>
-            older than {formatDuration(LATE_AFTER)}
+            {isNarrow ? 'late' : `older than ${formatDuration(LATE_AFTER)}`}
           </QueueKey>
         </>
       }
