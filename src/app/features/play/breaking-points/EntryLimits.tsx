@@ -64,8 +64,9 @@ function EntryLimit({ assumed, entry, lab, reads, result }: ListedResult) {
       </b>{' '}
       <Quantities text={verdict} />{' '}
       <small>
-        <Quantities text={dependsOn} /> {citeResult(lab, result, reads)?.text}
-      </small>
+        <Quantities text={dependsOn} />
+      </small>{' '}
+      <small>{citeResult(lab, result, reads)?.text}</small>
     </>
   )
 }
