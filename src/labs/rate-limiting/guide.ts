@@ -19,7 +19,7 @@ const countOthersRejected = (step: Seen, later: Seen): number => {
 }
 
 export const guide: Guide<typeof params> = {
-  purpose: 'A rate limiter rejects part of a flood of calls, so that the backend can serve the rest.',
+  purpose: 'A rate limiter rejects extra calls in a flood, so that the backend can serve the rest.',
   rule: 'Keep the **refill rate** below what the backend can serve. Set the **bucket capacity** to a normal burst.',
   fault: { control: 'flood', lasts: 10_000 },
   steps: [

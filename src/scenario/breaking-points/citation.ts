@@ -120,10 +120,11 @@ export function citeResult(
     const reading = readings.findLast(({ set }) => set[setting] !== undefined)
     return reading ? citeSetting(lab, reading, setting, value) : []
   })
+  const files = cited.map(({ file }) => file ?? '').toSorted()
   const byPlace = Map.groupBy(cited, ({ file, key, line }) => JSON.stringify([file, line, key]))
   const fields = [...byPlace.values()]
     .map((same) => same.find(({ source }) => source === 'user') ?? same[0]!)
-    .toSorted((a, b) => (a.file ?? '').localeCompare(b.file ?? '') || (a.line ?? 0) - (b.line ?? 0))
+    .toSorted((a, b) => files.indexOf(a.file ?? '') - files.indexOf(b.file ?? '') || (a.line ?? 0) - (b.line ?? 0))
     .toSorted((a, b) => Number(!a.line) - Number(!b.line))
   return fields.length > 0 ? { fields, text: describeFields(lab, fields, nameEntry(readings)) } : undefined
 }

@@ -163,7 +163,7 @@ export default function ImportDialog({ lab, source, initialFiles, skipped = [], 
         </div>
       </div>
       <div className="dialog-buttons">
-        <button type="button" className="button primary" disabled={names.length === 0} onClick={start}>
+        <button type="button" className="button primary" disabled={names.length === 0} onClick={() => void start()}>
           Start a run with {names.length === 1 ? 'this setting' : `these ${names.length || ''} settings`}
         </button>
         <button type="button" className="button" onClick={onClose}>
