@@ -71,8 +71,8 @@ const lab = defineLab({
   invariants,
   omissions: [
     'TLS, HTTP/2 stream limits, connection pools, session affinity, body buffering and caches.',
-    'Opening a connection takes no time. A retry uses a separate connection to another backend.',
-    'Every attempt counts. In NGINX, an error on a reused connection, the default since 1.29.7, costs no try.',
+    'Opening a connection takes no time. A retry uses a separate connection to another backend, and costs a try. ' +
+      'In NGINX, an error on a reused connection, the default since 1.29.7, costs none.',
     'There is one gateway with one route. Multiple gateways would each track limits, load and failures separately.',
     'Tokens are never revoked, and clients do not react to 401 or Retry-After.',
     'Only the first twelve backends can be given a fault.',
