@@ -125,7 +125,8 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   const outcome = await withEarlyEnd(printed, finished, execution)
   const sections = [...(await reportGoals(repeated, measured, execution, isShort)), ...comparison]
   const isAdviceCut = measured !== undefined && wasInTime && execution.isOverdue()
-  const more = Object.assign({ ...request.imported }, ...sections.map(({ json }) => json))
+  const { assumed, sources } = request.imported ?? {}
+  const more = Object.assign({ assumed, sources }, ...sections.map(({ json }) => json))
   return {
     text: args.format
       ? formatRunJson(printed, outcome, more)
