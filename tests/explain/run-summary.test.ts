@@ -150,9 +150,9 @@ test('operation returns to normal only when the last pod is back', () => {
     { at: 35_169, set: { hungShare: 0.5 } },
     { at: 62_751, set: { hungShare: 0 } },
   ]
-  const moments = listPlayMoments(healthChecks, acts, 90_000)
-  // The three pods return between 75.1 s and 80.1 s.
-  expect(moments.at(-1)).toMatchObject({ kind: 'recovery', position: { time: 80_400 } })
+  const moments = listPlayMoments(healthChecks, acts, 100_000)
+  // The three pods return between 76.1 s and 89.2 s.
+  expect(moments.at(-1)).toMatchObject({ kind: 'recovery', position: { time: 89_200 } })
 })
 
 test('calls that degrade through loss are not explained by a harmless delay', () => {
