@@ -28,7 +28,7 @@ test.each([
     /max attempts at 2: 2 legitimate requests were not served instead of 7\./,
   ],
   [
-    'health-checks/play?livePeriod=10000&liveFall=1&acts=5000:probeLoss=0.1&at=120000',
+    'health-checks/play?livePeriod=10000&liveFall=1&backOffFirst=0&acts=5000:probeLoss=0.1&at=120000',
     /4 requests have failed since this change/,
     /threshold at 4: 0 requests were rejected needlessly instead of 2\./,
   ],
