@@ -29,14 +29,23 @@ const MAX_CONTROLS = 50
 const ROLES = ['button', 'link', 'tab', 'slider', 'switch'].map((role) => `[role="${role}"]`)
 const CONTROLS = `:is(a[href], button, input, select, textarea, summary, ${ROLES.join()}):not(.overview *, .poster *)`
 
-/** Finds a slider that lights arrows which stay dark while the lab is left alone. */
+/** An arrow that fires this many times less often without the drag counts as dark. */
+const RARITY = 100
+
+/**
+ * Finds a slider that lights arrows which stay dark while the lab is left alone. Where a healthy run takes every arrow,
+ * as a cache does at each expiry, it finds one that multiplies the use of a rare arrow.
+ */
 function findReaction(lab: AnyLab) {
   const calm = watchDiagram(lab, openPlay(lab), 0.01, 30)
-  for (const slider of lab.loadAndFaultSliders.toReversed()) {
-    const stressed = watchDiagram(lab, openPlay(lab, {}, [DRAG_AT, drag(lab, slider, FAR)]), DRAG_AT, 7)
-    const parts = [...stressed.keys()].filter((key) => !calm.has(key) && !key.startsWith('state '))
-    if (parts.length > 0) return { slider, parts }
-  }
+  for (const rarity of [Infinity, RARITY])
+    for (const slider of lab.loadAndFaultSliders.toReversed()) {
+      const stressed = watchDiagram(lab, openPlay(lab, {}, [DRAG_AT, drag(lab, slider, FAR)]), DRAG_AT, 7)
+      const parts = [...stressed]
+        .filter(([key, count]) => (calm.get(key) ?? 0) <= count / rarity && !key.startsWith('state '))
+        .map(([key]) => key)
+      if (parts.length > 0) return { slider, parts }
+    }
   throw new Error(`No slider of ${lab.id} lights a new arrow.`)
 }
 
